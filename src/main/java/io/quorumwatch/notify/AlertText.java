@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -158,10 +157,10 @@ public final class AlertText {
         return context.conditions()
                 .summarize(
                         content,
-                        summary -> withDependents(
-                                message(summary, status(alert, context), context.previous()),
-                                content,
-                                context.dependents()),
+                        summary -> withReasonToWake(
+                                context.others()
+                                        .addTo(message(summary, status(alert, context), context.previous()), alert),
+                                alert),
                         () -> new Message(
                                 content.watched()
                                         + (content.resolved() ? ": this alert has ended" : " has an incident"),
@@ -178,16 +177,12 @@ public final class AlertText {
         return ThresholdText.addTo(message, summary, previous);
     }
 
-    /** The page of a store may be the only one for its dependents, so it names them even if it has no room for another fact. */
-    private static Message withDependents(Message message, Incident content, List<String> dependents) {
-        if (dependents.isEmpty() || content.resolved() || !Outages.isProvenDown(content)) {
-            return message;
-        }
-        List<String> facts = new ArrayList<>(message.facts());
-        String sentence = Prose.list(dependents) + (dependents.size() == 1 ? " depends on " : " depend on ")
-                + content.watched() + ".";
-        facts.add(facts.size() < Message.MAX_FACTS ? sentence : facts.remove(facts.size() - 1) + " " + sentence);
-        return new Message(message.title(), facts, message.step(), message.details());
+    /** A page that leaves its fold could be mistaken for a duplicate of its cause's. */
+    private static Message withReasonToWake(Message message, Alert alert) {
+        String reason = alert.news().subjectOf(Statement.LEFT_FOLD);
+        return reason == null
+                ? message
+                : new Message(reason + ": " + message.title(), message.facts(), message.step(), message.details());
     }
 
     /** Identifies the messages that belong together. Each outage, and each escalation of one, starts a new thread. */

@@ -11,7 +11,6 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param shared the agent's current labels
  * @param baseUrl the agent's external URL, if it has one
  * @param runbookUrl the page with this cluster's runbook, if there is one
- * @param dependents the clusters that name this one as their store
+ * @param others the clusters that its messages may stand for
  * @param previous the content of the message that this one updates, if the receiver is known to have it
  * @param endedAt when the alert ended, if it is sent as firing all the same; see {@link UndeliveredPages}
  */
@@ -36,7 +35,7 @@ public record ClusterContext(
         @Nullable String baseUrl,
         @Nullable String runbookUrl,
         RecentAbsences.Notable absences,
-        List<String> dependents,
+        OtherClusters others,
         @Nullable Incident previous,
         @Nullable Instant endedAt) {
 
@@ -58,14 +57,14 @@ public record ClusterContext(
                 baseUrl,
                 runbook == null ? served : runbook.toString(),
                 RecentAbsences.Notable.NONE,
-                List.of(),
+                OtherClusters.NONE,
                 null,
                 null);
     }
 
     ClusterContext withLabels(Map<String, String> changed) {
         return new ClusterContext(
-                alias, conditions, changed, shared, baseUrl, runbookUrl, absences, dependents, previous, endedAt);
+                alias, conditions, changed, shared, baseUrl, runbookUrl, absences, others, previous, endedAt);
     }
 
     ClusterContext guardedBy(ErrorBarrier barrier) {
@@ -77,34 +76,34 @@ public record ClusterContext(
                 baseUrl,
                 runbookUrl,
                 absences,
-                dependents,
+                others,
                 previous,
                 endedAt);
     }
 
     ClusterContext withShared(AlertLabels changed) {
         return new ClusterContext(
-                alias, conditions, labels, changed, baseUrl, runbookUrl, absences, dependents, previous, endedAt);
+                alias, conditions, labels, changed, baseUrl, runbookUrl, absences, others, previous, endedAt);
     }
 
     ClusterContext withAbsences(RecentAbsences.Notable changed) {
         return new ClusterContext(
-                alias, conditions, labels, shared, baseUrl, runbookUrl, changed, dependents, previous, endedAt);
+                alias, conditions, labels, shared, baseUrl, runbookUrl, changed, others, previous, endedAt);
     }
 
-    ClusterContext withDependents(List<String> changed) {
+    ClusterContext withOthers(OtherClusters changed) {
         return new ClusterContext(
                 alias, conditions, labels, shared, baseUrl, runbookUrl, absences, changed, previous, endedAt);
     }
 
     ClusterContext updating(@Nullable Incident sent) {
         return new ClusterContext(
-                alias, conditions, labels, shared, baseUrl, runbookUrl, absences, dependents, sent, endedAt);
+                alias, conditions, labels, shared, baseUrl, runbookUrl, absences, others, sent, endedAt);
     }
 
     ClusterContext ended(@Nullable Instant at) {
         return new ClusterContext(
-                alias, conditions, labels, shared, baseUrl, runbookUrl, absences, dependents, previous, at);
+                alias, conditions, labels, shared, baseUrl, runbookUrl, absences, others, previous, at);
     }
 
     Map<String, String> allLabels() {

@@ -100,6 +100,7 @@ public final class Delivery {
         delivery.retired = stored.retired();
         delivery.expiresAt = stored.expiresAt();
         delivery.restored = true;
+        delivery.holds.folded = stored.alert().news().says(Statement.FOLDED);
         delivery.sendFor(DeliveryReason.RESTORED);
         delivery.acceptedSeverity =
                 stored.opened() && !delivery.isPending() ? stored.alert().severity() : null;
@@ -162,6 +163,11 @@ public final class Delivery {
 
     public boolean isRetired() {
         return retired;
+    }
+
+    /** Whether it sends nothing for now, because the message about its cause stands for it. */
+    public boolean isFolded() {
+        return holds.folded && !alert.resolved();
     }
 
     public boolean isUntried() {

@@ -7,7 +7,6 @@ import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.notify.agent.AgentHealth;
 import io.quorumwatch.notify.agent.DeliveryGate;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -33,8 +32,7 @@ public final class DeliveryContext {
     /** By fingerprint. A replaced routing key is still needed to resolve the alerts that it opened. */
     private final Map<String, Destination> destinations = new HashMap<>();
 
-    private final Map<String, StoreOutage> storeOutages = new HashMap<>();
-    private final Map<String, Instant> recoveries = new HashMap<>();
+    private final CommonCauses causes;
 
     private IncidentActivity activity = new IncidentActivity();
     private Consumer<MessageEvent> messages = event -> {};
@@ -48,12 +46,14 @@ public final class DeliveryContext {
             DeliveryStore store,
             AgentHealth health,
             BiFunction<String, String, ClusterContext> contexts,
+            CommonCauses causes,
             AgentClock clock) {
         this.agentName = agentName;
         this.gate = gate;
         this.store = store;
         this.health = health;
         this.contexts = contexts;
+        this.causes = causes;
         this.clock = clock;
         startNanos = clock.nanos();
         identities = new AlertIdentities(gate, clock.wall());
@@ -133,19 +133,14 @@ public final class DeliveryContext {
         return agentName;
     }
 
-    /** The latest outage of each store, which the dispatcher keeps up to date. */
-    Map<String, StoreOutage> storeOutages() {
-        return storeOutages;
+    /** The dispatcher keeps them up to date. */
+    CommonCauses causes() {
+        return causes;
     }
 
-    /** Whether other clusters depend on this one, and it has had a proven outage. */
+    /** Whether other clusters depend on this one, and it has had an outage that can stand for theirs. */
     public boolean isStore(String cluster) {
-        return storeOutages.containsKey(cluster);
-    }
-
-    /** When each cluster's latest outage that is over has ended, which the dispatcher keeps up to date. */
-    Map<String, Instant> recoveries() {
-        return recoveries;
+        return causes.storeOutages().containsKey(cluster);
     }
 
     AlertIdentities identities() {

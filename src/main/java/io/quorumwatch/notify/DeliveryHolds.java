@@ -44,6 +44,9 @@ public final class DeliveryHolds {
     /** Its protocol keeps back news that is due, within a limit of its own. */
     public final ProtocolHold news = new ProtocolHold();
 
+    /** The message about its cause stands for it: while that cause lasts, and for two minutes more. See {@link FoldedPages}. */
+    boolean folded;
+
     DeliveryHolds() {}
 
     /** Holds firing messages until the cluster has been evaluated again. */

@@ -29,18 +29,18 @@ public interface DeliveryProtocol {
         return false;
     }
 
-    /** Whether the page of a store {@linkplain FoldRule stands for those of its dependents} at this receiver. */
+    /** Whether the message about a store or a host {@linkplain FoldRule stands for those of other clusters} at this receiver. */
     default boolean foldsPages() {
         return false;
     }
 
-    /** Whether the receiver, which has accepted the page of the store's outage with this start, is known not to have suppressed it. */
-    default boolean hasPassedOn(String store, Instant outageStart) {
+    /** Whether the receiver, which has accepted the cluster's page about a cause with this start, is known not to have suppressed it. */
+    default boolean hasPassedOn(String cluster, Channel channel, Instant causeStart) {
         return true;
     }
 
-    /** Returns what the receiver gets of a page for which that of this store stands, or null for nothing. */
-    default @Nullable Alert folded(Alert page, String store) {
+    /** Returns what a pager gets of a page for which that about this store or host stands, or null for nothing. */
+    default @Nullable Alert folded(Alert page, String cause) {
         return null;
     }
 

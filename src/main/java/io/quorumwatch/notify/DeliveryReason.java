@@ -32,7 +32,7 @@ public enum DeliveryReason implements Reason {
     REEVALUATION(Use.HOLDS, "After a restart or a long pause of the agent, the alert waits for a new evaluation."),
     FOLDED(
             Use.HOLDS,
-            "The outage of the cluster's store explains the page, and the receiver has accepted the store's page."),
+            "The outage of the cluster's store or the loss of a host explains the message, and the receiver has accepted the one about that cause."),
     LATE_PAGE(Use.HOLDS, "The page arrived late, so it stays open for a minute before it is resolved."),
     RETRY(Use.HOLDS, "The receiver is failing, and the agent keeps trying.");
 

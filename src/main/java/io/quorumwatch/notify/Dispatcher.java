@@ -2,9 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
-import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Resolution;
-import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.ClusterConfig;
@@ -29,6 +27,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -55,6 +54,7 @@ final class Dispatcher {
     private final AgentIncident agent;
     private final WatchPlan agentPlan = WatchPlan.ofAgent();
     private final OpenIncidents open = new OpenIncidents();
+    private final CommonCauses causes = new CommonCauses(open);
     private final RecentAbsences absences = new RecentAbsences();
     private final WaitingMessages waiting;
     private final UnrecordedAlerts unrecorded;
@@ -66,7 +66,6 @@ final class Dispatcher {
     private final Map<String, String> unconfirmed = new HashMap<>();
 
     private Map<String, WatchPlan> plans = Map.of();
-    private Map<String, List<String>> dependents = Map.of();
     private @Nullable URI runbook;
     private AlertLabels labels = AlertLabels.NONE;
     private @Nullable Long watchingSinceNanos;
@@ -84,7 +83,7 @@ final class Dispatcher {
         this.health = health;
         this.baseUrl = baseUrl;
         agent = new AgentIncident(agentName);
-        shared = new DeliveryContext(agentName, gate, store, health, this::context, clock);
+        shared = new DeliveryContext(agentName, gate, store, health, this::context, causes, clock);
         receivers = new Receivers(agentName, agent, transport, shared, timers, listener);
         waiting = new WaitingMessages(shared, open);
         unrecorded = new UnrecordedAlerts(receivers, open, shared, health, this::context, change -> apply(change, 0));
@@ -132,10 +131,7 @@ final class Dispatcher {
         }
         Stream.concat(journal.resolved().stream(), incidents.stream())
                 .sorted(Comparator.comparing(Incident::at))
-                .forEach(incident -> {
-                    noteOutage(incident);
-                    noteRecovery(incident);
-                });
+                .forEach(causes::restore);
         unrecorded.restore(stored);
         if (unrecorded.mayExist()) {
             // The alert about the unwritable disk is the likeliest to have no record.
@@ -174,13 +170,7 @@ final class Dispatcher {
     void watch(Collection<WatchPlan> watched) {
         Map<String, WatchPlan> before = plans;
         plans = watched.stream().collect(Collectors.toMap(WatchPlan::watched, plan -> plan));
-        dependents = Stores.dependents(watched);
-        shared.storeOutages().keySet().retainAll(dependents.keySet());
-        shared.recoveries().keySet().retainAll(plans.keySet());
-        open.all().stream()
-                .map(Change::incident)
-                .filter(each -> dependents.containsKey(each.watched()))
-                .forEach(this::noteOutage);
+        causes.watch(plans);
         receivers.useCoverage(new Coverage(plans.values(), labels));
         agent.useCommands(watched.stream().allMatch(WatchPlan::hasApi));
         if (watchingSinceNanos == null) {
@@ -206,23 +196,19 @@ final class Dispatcher {
         long heldUntilNanos = restored.remove(incident.id()) ? afterReevaluation() : 0;
         if (change != null) {
             absences.update(change.incident(), plans.get(change.incident().watched()), now());
-            if (dependents.containsKey(change.incident().watched())) {
-                noteOutage(change.incident());
-            }
-            noteRecovery(change.incident());
+            causes.update(change.incident());
             apply(change, heldUntilNanos);
         }
     }
 
-    private void noteRecovery(Incident incident) {
-        Outage outage = incident.outage();
-        if (outage != null && outage.endedAt() != null) {
-            shared.recoveries().put(incident.watched(), outage.endedAt());
-        }
-    }
-
-    private void noteOutage(Incident incident) {
-        shared.storeOutages().compute(incident.watched(), (store, before) -> StoreOutage.next(before, incident));
+    /** Returns the store or the host whose message stands for a cluster's at some receiver, by cluster. */
+    Map<String, String> folds() {
+        Map<String, String> folds = new HashMap<>();
+        receivers.forEach((receiver, sender) -> open.all()
+                .forEach(change -> Optional.ofNullable(
+                                sender.reconciler().folds().causeOf(change.alias()))
+                        .ifPresent(cause -> folds.put(change.incident().watched(), cause))));
+        return folds;
     }
 
     void update(WaitResults waits) {
@@ -254,11 +240,14 @@ final class Dispatcher {
         if (shared.gate().isCurrent() && watching.compareTo(DeliveryHolds.Reevaluation.LIMIT) >= 0) {
             unconfirmed.entrySet().removeIf(each -> confirm(each.getKey(), each.getValue(), watching));
             unrecorded.settle(plans);
-            // The journal may have an outage that the fleet has ended since.
-            shared.storeOutages()
-                    .entrySet()
-                    .removeIf(each -> each.getValue().overSince() == null && open.of(each.getKey()) == null);
+            causes.dropUnconfirmed();
         }
+        health.barrier()
+                .run(
+                        "the search for lost hosts",
+                        () -> causes.reviewHosts().stream()
+                                .flatMap(cluster -> Stream.ofNullable(open.of(cluster)))
+                                .forEach(change -> apply(change, 0)));
         receivers.forEach((receiver, sender) -> sender.reconciler().folds().review());
         receivers.forEach((receiver, sender) -> {
             sender.protocol().tick();
@@ -294,6 +283,8 @@ final class Dispatcher {
                 context.conditions()
                         .barrier()
                         .run("alert routing", () -> sender.reconciler().update(seen, context, heldUntilNanos));
+            } else {
+                sender.reconciler().folds().forget(change.alias());
             }
             if (watchingSinceNanos != null) {
                 sender.wake();
@@ -331,7 +322,7 @@ final class Dispatcher {
                 : ClusterContext.of(alias, cluster, plans.get(cluster), baseUrl.get(), runbook);
         return context.withShared(labels)
                 .withAbsences(absences.notable(cluster))
-                .withDependents(dependents.getOrDefault(cluster, List.of()))
+                .withOthers(causes.around(cluster))
                 .guardedBy(health.barrier().forCluster(cluster));
     }
 

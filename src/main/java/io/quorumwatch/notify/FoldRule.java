@@ -1,13 +1,17 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.Outage;
+import io.quorumwatch.bus.Prose;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.catalogue.runbook.Cause;
@@ -18,55 +22,139 @@ import io.quorumwatch.internal.ErrorBarrier;
 import io.quorumwatch.internal.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the page of a store stands for that of a cluster that depends on it. Pure. {@link FoldedPages} adds that the receiver must have
- * the store's page.
+ * Whether the message about a common cause stands for that of a cluster. The cause is the outage of its store, or the loss of a host. It
+ * must explain all that the message would report, and only a page with the same labels stands for a page. Pure. {@link FoldedPages} adds
+ * that the receiver must have accepted the cause's message.
  *
- * @param incident that of the dependent
- * @param plan that of the dependent
- * @param recoveredAt when the dependent's latest outage that is over has ended; null if none is known
+ * @param conditions those of the incident that the message would report
+ * @param recoveredAt when the cluster's latest outage that is over has ended; null if none is known
  */
-record FoldRule(Incident incident, WatchPlan plan, @Nullable Instant recoveredAt) {
+record FoldRule(
+        Incident incident,
+        WatchPlan plan,
+        List<IncidentCondition> conditions,
+        @Nullable Instant recoveredAt) {
 
     /** Two signs of one event can be dated this far apart. */
-    private static final Duration NOTICED_WITHIN = Duration.ofSeconds(30);
+    static final Duration NOTICED_WITHIN = Duration.ofSeconds(30);
 
     /** A dependent can live this long on its leases. */
     private static final Duration LATEST_START = Duration.ofMinutes(2);
 
-    /** The time that a dependent has to return after its store. */
-    static final Duration RETURN_WITHIN = Duration.ofMinutes(2);
-
     private static final Set<Kind> STOPPED =
             Set.of(Kind.REFUSING, Kind.POD_NOT_RUNNING, Kind.NODE_NOT_READY, Kind.NODE_DELETED, Kind.FENCED);
 
-    /** Whether this outage of the store stands for the incident's page to on-call. */
+    /** Whether this outage of the store stands for the message, given that it {@link #followsFromStore()}. */
     boolean foldsInto(StoreOutage outage, WatchPlan store, Instant now) {
-        boolean overdue = outage.servedUntil(now).compareTo(RETURN_WITHIN) >= 0;
-        return isExplained()
-                && !outage.planned()
-                && plan.cluster()
-                        .options()
-                        .labels()
-                        .equals(store.cluster().options().labels())
-                && pages().allMatch(page -> page.severity().compareTo(outage.severity()) <= 0)
+        return !outage.planned()
+                && isCoveredBy(outage.severity(), store.cluster().options().labels())
                 && pages().allMatch(page ->
-                        beganWith(outage, startOf(page)) || (isOfOutage(page) && hungUntilReturn(outage)))
-                && (isRecovering() || !(overdue || (hasFailedAgain(outage) && !hungUntilReturn(outage))));
+                        beganWith(outage.startedAt(), startOf(page)) || (isOfOutage(page) && hungUntilReturn(outage)))
+                && conditions.stream().allMatch(each -> each.severity().pages() || beganDuring(outage, each.since()))
+                && (isRecovering()
+                        || !(isOverdue(outage, now) || (hasFailedAgain(outage) && !hungUntilReturn(outage))));
     }
 
-    /** Whether an outage of the store can account for all that pages, whenever it began. */
-    boolean isExplained() {
-        return !risksData() && pages().allMatch(this::followsFromStore) && (isRecovering() || !hasOwnAbsence());
+    /** Whether another cluster's alert, which has this note, stands for the message, given that it {@link #followsFromAbsence()}. */
+    boolean foldsInto(HostNote note, Alert other) {
+        List<String> named = note.membersOf(plan.watched());
+        return isCoveredBy(other.severity(), other.labels())
+                && named.containsAll(suspects())
+                && conditions.stream().allMatch(each -> beganAfter(note.since(), each.since()))
+                && conditions.stream()
+                        .filter(FoldRule::isAbsence)
+                        .allMatch(each -> beganWith(note.since(), each.since()));
     }
 
-    /** Whether the page only waits for its recovery period. */
+    /** Whether an outage of the store can account for all conditions, whenever it began. */
+    boolean followsFromStore() {
+        return !risksData(each -> false)
+                && conditions.stream().allMatch(this::followsFromStore)
+                && (isRecovering() || !hasOwnAbsence());
+    }
+
+    /** Whether absent members can account for all conditions, wherever they run. Of the pages, that holds only for a former leader. */
+    boolean followsFromAbsence() {
+        ConditionLookup lookup = new ConditionLookup(plan, ErrorBarrier.NONE);
+        Impact impact = incident.impact();
+        return !risksData(FoldRule::isFormerLeader)
+                && (impact == null || impact.service() != Impact.Service.NOT_SERVING)
+                && IncidentFact.find(incident.facts(), Kind.FATAL_ERROR) == null
+                && pages().allMatch(FoldRule::isFormerLeader)
+                && conditions.stream().noneMatch(each -> isAbsence(each) && each.flapping())
+                && conditions.stream()
+                        .allMatch(each -> each.condition().equals(Condition.WATCHER_BLIND.key())
+                                || RoutineWork.mayFollowFromAbsence(each, lookup))
+                && situations().noneMatch(this::needsMoreThanItsHost);
+    }
+
+    /** Whether the conditions only wait for their recovery period. */
     boolean isRecovering() {
-        return pages().allMatch(IncidentCondition::recovering);
+        return conditions.stream().allMatch(IncidentCondition::recovering);
+    }
+
+    /** Whether any condition of the incident fires, including those that the message would not report. */
+    boolean fires() {
+        return firing().findAny().isPresent();
+    }
+
+    /** Whether the message would ask to fence a former leader. Only a page that names that member can stand for it. */
+    boolean needsFence() {
+        return conditions.stream().anyMatch(FoldRule::isFormerLeader);
+    }
+
+    boolean allRespond() {
+        return absentMembers().findAny().isEmpty();
+    }
+
+    /**
+     * Returns the words with which the title of a page says why it has left its fold.
+     *
+     * @param outage that of the store; null if the cause is a host
+     */
+    String reasonToLeave(String cause, @Nullable StoreOutage outage, Instant now) {
+        if (!cause.equals(Stores.of(plan))) {
+            return followsFromAbsence() ? "No other alert covers this now" : "Further fault";
+        }
+        List<String> stopped = incident.facts().stream()
+                .filter(fact -> STOPPED.contains(fact.kind()))
+                .flatMap(fact -> fact.members().stream())
+                .toList();
+        if (!followsFromStore()) {
+            return stopped.isEmpty() ? "Own fault" : "Own fault (" + Prose.list(stopped) + " down)";
+        }
+        if (outage != null && hasFailedAgain(outage) && !hungUntilReturn(outage)) {
+            return "Down again";
+        }
+        return outage != null && isOverdue(outage, now)
+                ? "Outlasts the outage of " + cause
+                : "Not covered by the page of " + cause;
+    }
+
+    static boolean isFormerLeader(IncidentCondition condition) {
+        return condition.condition().equals(Condition.SPLIT_BRAIN_RISK.key());
+    }
+
+    private static boolean isAbsence(IncidentCondition condition) {
+        return condition.condition().equals(Condition.MEMBER_DOWN.key());
+    }
+
+    private static boolean isOverdue(StoreOutage outage, Instant now) {
+        return outage.servedUntil(now).compareTo(Stores.RETURN_WITHIN) >= 0;
+    }
+
+    /** Other labels may belong to another team, and a page must wake that team. */
+    private boolean isCoveredBy(Severity severity, Map<String, String> labels) {
+        return pages().allMatch(page -> page.severity().compareTo(severity) <= 0
+                && plan.cluster().options().labels().equals(labels));
     }
 
     private Stream<IncidentCondition> firing() {
@@ -74,14 +162,44 @@ record FoldRule(Incident incident, WatchPlan plan, @Nullable Instant recoveredAt
     }
 
     private Stream<IncidentCondition> pages() {
-        ConditionLookup lookup = new ConditionLookup(plan, ErrorBarrier.NONE);
-        return firing().filter(each -> each.severity().pages() && lookup.audience(each) == Audience.ON_CALL);
+        return conditions.stream().filter(each -> each.severity().pages());
     }
 
-    private boolean risksData() {
+    private Stream<Situation> situations() {
+        return incident.situations().stream()
+                .filter(situation ->
+                        conditions.stream().anyMatch(each -> !each.recovering() && situation.explains(each)));
+    }
+
+    private Stream<String> absentMembers() {
+        return incident.facts().stream()
+                .filter(fact -> fact.kind().isAbsence())
+                .flatMap(fact -> fact.members().stream());
+    }
+
+    /** The members that the message would blame. The others only show the symptoms. */
+    private List<String> suspects() {
+        return Stream.of(
+                        absentMembers(),
+                        situations().flatMap(each -> each.subjects().stream()),
+                        conditions.stream()
+                                .filter(each -> isAbsence(each) || isFormerLeader(each))
+                                .flatMap(each -> Stream.ofNullable(each.subject())))
+                .flatMap(members -> members)
+                .toList();
+    }
+
+    private boolean needsMoreThanItsHost(Situation situation) {
+        return situation.proven()
+                && !situation.cause().equals("pod-node-lost")
+                && !RoutineWork.absences(Runbook.of(plan.catalogue())).contains(situation.cause())
+                && conditions.stream().noneMatch(each -> each.condition().equals(situation.cause()));
+    }
+
+    private boolean risksData(Predicate<IncidentCondition> excepted) {
         Impact impact = incident.impact();
         return (impact != null && impact.service() == Impact.Service.DATA_AT_RISK)
-                || firing().anyMatch(each -> LongerWaits.risksData(plan, each.condition()));
+                || firing().filter(excepted.negate()).anyMatch(each -> LongerWaits.risksData(plan, each.condition()));
     }
 
     /** The profile's cause for the outage of its store lists what that explains. */
@@ -96,7 +214,7 @@ record FoldRule(Incident incident, WatchPlan plan, @Nullable Instant recoveredAt
     private boolean hasOwnAbsence() {
         return incident.facts().stream().anyMatch(fact -> STOPPED.contains(fact.kind()))
                 || incident.situations().stream().anyMatch(each -> each.cause().equals(Cause.MEMBER_STOPPED))
-                || firing().filter(each -> each.condition().equals(Condition.MEMBER_DOWN.key()) && !each.recovering())
+                || firing().filter(each -> isAbsence(each) && !each.recovering())
                         .anyMatch(each -> !followsFromStore(each));
     }
 
@@ -127,7 +245,7 @@ record FoldRule(Incident incident, WatchPlan plan, @Nullable Instant recoveredAt
                 .orElse(own.startedAt());
         return Duration.between(overSince, downSince).abs().compareTo(NOTICED_WITHIN) <= 0
                 && incident.conditions().stream()
-                        .anyMatch(each -> followsFromStore(each) && beganWith(store, each.since()));
+                        .anyMatch(each -> followsFromStore(each) && beganWith(store.startedAt(), each.since()));
     }
 
     /** A symptom that appears during the cluster's outage is as old as that. */
@@ -143,8 +261,17 @@ record FoldRule(Incident incident, WatchPlan plan, @Nullable Instant recoveredAt
                 && (own.open() || own.endedWithin(Duration.ZERO, page.since()));
     }
 
-    private static boolean beganWith(StoreOutage store, Instant start) {
-        return !start.isBefore(store.startedAt().minus(NOTICED_WITHIN))
-                && !start.isAfter(store.startedAt().plus(LATEST_START));
+    /** A dependent shows further symptoms while it returns. */
+    private static boolean beganDuring(StoreOutage store, Instant start) {
+        Instant end = store.hasServedAt(Stores.RETURN_WITHIN);
+        return beganAfter(store.startedAt(), start) && (end == null || start.isBefore(end));
+    }
+
+    private static boolean beganAfter(Instant cause, Instant start) {
+        return !start.isBefore(cause.minus(NOTICED_WITHIN));
+    }
+
+    private static boolean beganWith(Instant cause, Instant start) {
+        return beganAfter(cause, start) && !start.isAfter(cause.plus(LATEST_START));
     }
 }

@@ -2,120 +2,177 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.Outage;
+import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.notify.HeldMessage.Effect;
 import io.quorumwatch.notify.Integration.Occasion;
+import io.quorumwatch.state.host.LostHost;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the {@link FoldRule} to one pager's pages. A page is folded only if that pager has passed the store's page on when the
- * dependent's falls due, so no page waits for another. The decision is derived again every second, and is neither stored nor shared.
+ * Applies the {@link FoldRule} to one receiver's messages for on-call: to a pager's pages, and to all that chat and mail would get. A
+ * message is folded only while the receiver has {@linkplain AcceptedCauses accepted} that of its cause, so none waits for another. The
+ * decision is derived again every second and after each delivery, and is not shared.
  */
 final class FoldedPages {
 
-    private enum Decision {
-        PAGE,
+    /**
+     * What becomes of an alert.
+     *
+     * @param alert its next state; null if it stays as it is
+     * @param held whether the receiver must get nothing of it for now
+     */
+    record Routing(@Nullable Alert alert, boolean held) {}
+
+    private enum Action {
+        SEND,
         FOLD,
         /** The agent has yet to get the fleet's incidents and receipts. It sends nothing meanwhile. */
         UNDECIDED
     }
 
-    /** The open incident of a cluster that names a store. */
-    private static final class Dependent {
+    /**
+     * The result of the rule.
+     *
+     * @param detail the store or the host that it is folded into, or else why it has left its fold; may be empty
+     */
+    private record Decision(Action action, String detail) {
 
-        final AlertRules rules;
-        final FoldRule rule;
-        final String store;
-        final Runnable reconcile;
-        Decision decision = Decision.PAGE;
+        static final Decision SEND = new Decision(Action.SEND, "");
 
-        /** Whether the decision has changed or withheld a page. */
-        boolean applied;
-
-        Dependent(AlertRules rules, FoldRule rule, String store, Runnable reconcile) {
-            this.rules = rules;
-            this.store = store;
-            this.reconcile = reconcile;
-            this.rule = rule;
+        static Decision foldInto(String cause) {
+            return new Decision(Action.FOLD, cause);
         }
+    }
 
-        boolean isFolded() {
-            return applied && decision == Decision.FOLD;
+    /** A cluster's open incident. */
+    private static final class Candidate {
+        AlertRules rules;
+        WatchPlan plan;
+        Runnable reconcile;
+        Decision decision = Decision.SEND;
+
+        /** The store or the host that a message of this incident was last folded into. */
+        @Nullable
+        String cause;
+
+        /** Whether the decision to fold has changed or withheld a message. */
+        boolean folded;
+
+        /** When its host was last lost, and when another alert last stood for it. */
+        long hostLostNanos;
+
+        long namedNanos;
+
+        Candidate(AlertRules rules, WatchPlan plan, Runnable reconcile) {
+            this.rules = rules;
+            this.plan = plan;
+            this.reconcile = reconcile;
         }
     }
 
     private final AlertTable table;
-    private final Receipts receipts;
     private final DeliveryContext shared;
     private final DeliveryProtocol protocol;
-    private final Map<String, Dependent> byAlias = new HashMap<>();
-
-    /** By store, the start of the latest outage whose page the receiver has accepted. */
-    private final Map<String, Instant> pagedOutages = new HashMap<>();
+    private final AcceptedCauses accepted;
+    private final boolean pager;
+    private final Map<String, Candidate> byAlias = new HashMap<>();
 
     FoldedPages(Outbox outbox, DeliveryProtocol protocol) {
         this.protocol = protocol;
         table = outbox.table();
-        receipts = outbox.receipts();
         shared = outbox.shared();
+        accepted = new AcceptedCauses(outbox, protocol);
+        pager = outbox.receiver().role().isPager();
     }
 
     /** Decides for the latest state of an incident. {@code reconcile} applies that state again when the decision changes. */
     void update(AlertRules rules, Runnable reconcile) {
         String alias = rules.context().alias();
-        Dependent before = byAlias.remove(alias);
+        Candidate candidate = byAlias.remove(alias);
         WatchPlan plan = rules.context().conditions().plan();
-        String store = plan == null ? null : Stores.of(plan);
-        if (plan != null
-                && store != null
-                && protocol.foldsPages()
-                && !rules.incident().resolved()) {
-            FoldRule rule =
-                    new FoldRule(rules.incident(), plan, shared.recoveries().get(plan.watched()));
-            Dependent next = new Dependent(rules, rule, store, reconcile);
-            next.decision = decide(next, before != null && before.isFolded());
-            byAlias.put(alias, next);
+        if (plan == null || !protocol.foldsPages() || rules.incident().resolved()) {
+            return;
         }
+        if (candidate == null) {
+            candidate = new Candidate(rules, plan, reconcile);
+            candidate.hostLostNanos = shared.nanos();
+        }
+        candidate.rules = rules;
+        candidate.plan = plan;
+        candidate.reconcile = reconcile;
+        candidate.decision = decide(candidate);
+        candidate.folded &= candidate.decision.action != Action.SEND;
+        byAlias.put(alias, candidate);
     }
 
-    /**
-     * Returns the alert as the receiver should get it, or null if it should get none.
-     *
-     * @param open the alert that is open so far. A page that is open or due is never folded
-     */
-    @Nullable
-    Alert apply(@Nullable Alert open, Alert next) {
-        Dependent dependent = byAlias.get(next.alias());
-        boolean wasFolded = open != null && open.reasons().causedBy() != null;
-        if (dependent == null
-                || dependent.decision == Decision.PAGE
-                || !next.pages()
+    /** Routes the next state of an alert, whose delivery is null if it is new. A page that the receiver has is never folded. */
+    Routing apply(@Nullable Delivery delivery, Alert next) {
+        Candidate candidate = byAlias.get(next.alias());
+        String labelled = delivery == null || delivery.alert.resolved()
+                ? null
+                : delivery.alert.reasons().causedBy();
+        if (!pager && protocol.foldsPages() && delivery != null && next.resolved()) {
+            return new Routing(withEndOfHost(next, delivery.alert), false);
+        }
+        boolean hasPage = delivery != null && accepted.hasPage(delivery);
+        if (candidate == null
+                || candidate.decision.action == Action.SEND
+                || next.resolved()
                 || next.audience() != Audience.ON_CALL
-                || (open != null && open.pages() && !wasFolded)) {
-            return wasFolded && !next.resolved()
+                || (pager && !next.pages())
+                || hasPage) {
+            Alert alert = labelled != null && !next.resolved()
                     ? next.withReasons(next.reasons().withCausedBy(null))
                     : next;
+            // A pager shows the latest title for as long as the page is open. In chat, only the first message needs the
+            // reason.
+            return new Routing(pager || !hasPage ? withReasonToWake(alert, candidate) : alert, false);
         }
-        dependent.applied = true;
-        return dependent.decision == Decision.FOLD || wasFolded ? protocol.folded(next, dependent.store) : null;
+        String cause = candidate.decision.action == Action.FOLD ? candidate.decision.detail : labelled;
+        if (cause != null) {
+            candidate.cause = cause;
+            candidate.folded = true;
+        }
+        if (!pager) {
+            return cause == null
+                    ? new Routing(next, false)
+                    : new Routing(next.withNews(next.news().adding(Statement.FOLDED.key(cause))), true);
+        }
+        Alert marked = cause == null ? null : protocol.folded(next, cause);
+        // A page that was due before its cause was accepted is in the table already.
+        return new Routing(marked, marked == null && delivery != null && delivery.alert.pages());
     }
 
-    /** Sends the pages whose fold has ended. Call it once a second. */
+    /** The resolution of an alert that has reported a lost host may be the only one for the other clusters. */
+    private static Alert withEndOfHost(Alert resolved, Alert open) {
+        HostNote host = HostNote.reportedBy(open);
+        return host == null ? resolved : resolved.withNews(resolved.news().adding(host.key()));
+    }
+
+    private static Alert withReasonToWake(Alert alert, @Nullable Candidate candidate) {
+        String reason = candidate != null && candidate.decision.action == Action.SEND ? candidate.decision.detail : "";
+        return reason.isEmpty() || !alert.pages() || alert.audience() != Audience.ON_CALL
+                ? alert
+                : alert.withNews(alert.news().adding(Statement.LEFT_FOLD.key(reason)));
+    }
+
+    /** Folds the messages whose cause has been accepted, and sends those whose fold has ended. */
     void review() {
-        pagedOutages.keySet().retainAll(shared.storeOutages().keySet());
-        if (protocol.foldsPages() && !shared.storeOutages().isEmpty()) {
-            notePagedOutages();
+        if (!protocol.foldsPages()) {
+            return;
         }
-        for (Dependent each : List.copyOf(byAlias.values())) {
-            if (each.applied && decide(each, each.isFolded()) != each.decision) {
+        accepted.review();
+        for (Candidate each : List.copyOf(byAlias.values())) {
+            if (!decide(each).equals(each.decision)) {
                 each.rules.context().conditions().barrier().run("alert routing", each.reconcile);
             }
         }
@@ -123,34 +180,48 @@ final class FoldedPages {
 
     /** Whether it needs the further changes of this alias's incident, although the receiver may have no alert. */
     boolean follows(String alias) {
-        return byAlias.containsKey(alias);
+        Candidate candidate = byAlias.get(alias);
+        return candidate != null && (candidate.decision.action != Action.SEND || Stores.of(candidate.plan) != null);
     }
 
-    /** Returns the store whose page stands for this alias at the receiver, or null. */
+    /** Stops following an incident that this agent does not notify of. */
+    void forget(String alias) {
+        byAlias.remove(alias);
+    }
+
+    /** Returns the store or the host whose message stands for this alias at the receiver, or null. */
+    @Nullable
+    String causeOf(String alias) {
+        Candidate candidate = byAlias.get(alias);
+        return candidate != null && isFolded(candidate) ? candidate.cause : null;
+    }
+
+    /** Returns the store whose page stands for this alias at a pager, or null. */
     @Nullable
     String storeOf(String alias) {
-        Dependent dependent = byAlias.get(alias);
-        return dependent != null && dependent.isFolded() ? dependent.store : null;
+        Candidate candidate = byAlias.get(alias);
+        String store = pager && candidate != null ? Stores.of(candidate.plan) : null;
+        return store != null && store.equals(causeOf(alias)) ? store : null;
     }
 
     /** Whether the receiver has or will get a page of this alias that wakes a person. */
     boolean wakes(String alias) {
-        return protocol.foldsPages()
+        return pager
                 && table.of(alias).stream()
                         .anyMatch(each ->
-                                each.alert.pages() && each.alert.reasons().causedBy() == null);
+                                each.alert.pages() && each.alert.reasons().causedBy() == null && !each.isFolded());
     }
 
-    /** The folded pages that the receiver does not get at all. */
+    /** The folded messages that the receiver does not get at all. */
     Stream<HeldMessage> withheld() {
         return byAlias.values().stream()
-                .filter(each -> each.isFolded() && !hasFoldedAlert(each))
+                .filter(each -> isFolded(each) && labelOf(each) == null)
                 .map(each -> {
                     Incident incident = each.rules.incident();
-                    StoreOutage outage = shared.storeOutages().get(each.store);
-                    Instant due = outage == null || each.rule.isRecovering()
+                    StoreOutage outage = shared.causes().storeOutages().get(each.cause);
+                    Instant due = outage == null || ruleOf(each).isRecovering()
                             ? null
-                            : outage.hasServedAt(FoldRule.RETURN_WITHIN);
+                            : outage.hasServedAt(Stores.RETURN_WITHIN);
                     return new HeldMessage(
                             incident.watched(),
                             incident.id(),
@@ -161,64 +232,135 @@ final class FoldedPages {
                 });
     }
 
+    private static boolean isFolded(Candidate candidate) {
+        return candidate.folded && candidate.decision.action == Action.FOLD;
+    }
+
     /** An error in the rule must not cost the page. */
-    private Decision decide(Dependent dependent, boolean wasFolded) {
-        return dependent
+    private Decision decide(Candidate candidate) {
+        return candidate
                 .rules
                 .context()
                 .conditions()
                 .barrier()
-                .call(
-                        "page folding",
-                        () -> evaluate(dependent, wasFolded || hasFoldedAlert(dependent)),
-                        () -> Decision.PAGE);
+                .call("page folding", () -> evaluate(candidate), () -> Decision.SEND);
     }
 
-    private Decision evaluate(Dependent dependent, boolean wasFolded) {
-        FoldRule rule = dependent.rule;
-        if (!rule.isExplained()) {
-            return Decision.PAGE;
+    private Decision evaluate(Candidate candidate) {
+        String cause = candidate.folded ? candidate.cause : storedCause(candidate);
+        String store = Stores.of(candidate.plan);
+        boolean onLostHost = shared.causes().lostHostOf(candidate.plan.watched()) != null;
+        if (onLostHost) {
+            candidate.hostLostNanos = shared.nanos();
         }
-        if (wasFolded && rule.isRecovering()) {
-            return Decision.FOLD;
+        if (store == null && !onLostHost && cause == null && candidate.cause == null) {
+            return Decision.SEND;
         }
-        if (!shared.gate().isCurrent()) {
-            return Decision.UNDECIDED;
+        FoldRule rule = ruleOf(candidate);
+        boolean underStore = cause != null && cause.equals(store);
+        boolean underHost = cause != null && !underStore;
+        boolean byStore = store != null && rule.followsFromStore();
+        boolean byHost = (onLostHost || underHost) && rule.followsFromAbsence();
+        if (rule.conditions().isEmpty()) {
+            // Until another condition fires, an alert keeps the content that was folded.
+            return cause != null && (pager || !rule.fires()) ? Decision.foldInto(cause) : Decision.SEND;
         }
-        StoreOutage outage = shared.storeOutages().get(dependent.store);
-        WatchPlan store =
-                shared.context(dependent.store, dependent.store).conditions().plan();
-        boolean folds = outage != null
-                && store != null
-                && rule.foldsInto(outage, store, shared.clock().wall())
-                && (wasFolded || hasPageOf(dependent.store, outage));
-        return folds ? Decision.FOLD : Decision.PAGE;
+        if (cause != null && rule.isRecovering() && (underStore ? byStore : byHost)) {
+            return Decision.foldInto(cause);
+        }
+        if ((byStore || byHost) && !shared.gate().isCurrent()) {
+            return new Decision(Action.UNDECIDED, "");
+        }
+        if (store != null && byStore && storeStandsFor(rule, store, underStore)) {
+            return Decision.foldInto(store);
+        }
+        String host = byHost ? hostStandingFor(candidate, rule, underHost ? cause : null) : null;
+        if (host != null) {
+            return Decision.foldInto(host);
+        }
+        String left = cause == null ? candidate.cause : cause;
+        return left == null || rule.isRecovering()
+                ? Decision.SEND
+                : new Decision(
+                        Action.SEND,
+                        rule.reasonToLeave(
+                                left,
+                                shared.causes().storeOutages().get(left),
+                                shared.clock().wall()));
     }
 
-    private boolean hasFoldedAlert(Dependent dependent) {
-        return table.of(dependent.rules.context().alias()).stream()
-                .anyMatch(each -> each.alert.pages() && each.alert.reasons().causedBy() != null);
+    private boolean storeStandsFor(FoldRule rule, String store, boolean folded) {
+        StoreOutage outage = shared.causes().storeOutages().get(store);
+        WatchPlan plan = shared.causes().planOf(store);
+        return outage != null
+                && plan != null
+                && rule.foldsInto(outage, plan, shared.clock().wall())
+                && (folded || accepted.hasPageOf(store, outage));
     }
 
-    private boolean hasPageOf(String store, StoreOutage outage) {
-        notePagedOutage(table.get(store, Channel.OUTAGE.key()));
-        boolean accepted = outage.startedAt().equals(pagedOutages.get(store))
-                || receipts.hasPageSince(store, Channel.OUTAGE, outage.startedAt());
-        return accepted && protocol.hasPassedOn(store, outage.startedAt());
-    }
-
-    private void notePagedOutages() {
-        shared.storeOutages().keySet().forEach(store -> notePagedOutage(table.get(store, Channel.OUTAGE.key())));
-    }
-
-    /** Alertmanager's alert has an expiry while it has accepted its labels, even if a change of its text is pending. */
-    private void notePagedOutage(@Nullable Delivery delivery) {
-        if (delivery == null || !delivery.alert.pages() || !delivery.opened || delivery.delivered == 0) {
-            return;
+    /**
+     * Returns the lost host whose message stands for this one, or null. As after a store, a cluster has two minutes to return after its host.
+     * Members return one after the other, so one that responds again also gets a moment after the end of that message's alert.
+     */
+    private @Nullable String hostStandingFor(Candidate candidate, FoldRule rule, @Nullable String foldedInto) {
+        long nanos = shared.nanos();
+        Statement kind = rule.needsFence() ? Statement.FENCES : Statement.LOST_HOST;
+        Delivery own = onCallAlert(candidate);
+        // An alert that has reported the host yields only to a page, so that no two stand for each other.
+        boolean leads = own != null && own.opened && HostNote.reportedBy(own.alert) != null;
+        if (nanos - candidate.hostLostNanos >= Stores.RETURN_WITHIN.toNanos()) {
+            return null;
         }
-        Outage outage = delivery.alert.content().outage();
-        if (outage != null && (!delivery.isPending() || delivery.expiresAt != null)) {
-            pagedOutages.put(delivery.alert.cluster(), outage.startedAt());
+        Optional<String> host = accepted.naming(candidate.plan.watched(), kind, foldedInto != null)
+                .filter(each -> !leads || accepted.hasPage(each.delivery()))
+                .filter(each -> rule.foldsInto(each.note(), each.delivery().alert))
+                .map(each -> each.note().host())
+                .findFirst();
+        if (host.isPresent()) {
+            candidate.namedNanos = nanos;
+            return host.get();
         }
+        boolean returning =
+                candidate.folded && rule.allRespond() && nanos - candidate.namedNanos < LostHost.TOGETHER.toNanos();
+        return returning ? foldedInto : null;
+    }
+
+    /** A pager folds only pages. People also get warnings, apart from those that they have had since before the cause. */
+    private FoldRule ruleOf(Candidate candidate) {
+        Incident incident = candidate.rules.incident();
+        ConditionLookup lookup = candidate.rules.context().conditions();
+        List<IncidentCondition> conditions = incident.conditions().stream()
+                .filter(each -> each.firing() && lookup.audience(each) == Audience.ON_CALL)
+                .filter(each -> each.severity().pages() || (!pager && !isStanding(each, candidate)))
+                .toList();
+        return new FoldRule(
+                incident, candidate.plan, conditions, shared.causes().recoveryOf(incident.watched()));
+    }
+
+    private boolean isStanding(IncidentCondition warning, Candidate candidate) {
+        Delivery own = onCallAlert(candidate);
+        return own != null
+                && own.opened
+                && !warning.since().isAfter(own.alert.firedAt())
+                && shared.causes().precedesCauses(warning, candidate.plan);
+    }
+
+    private @Nullable Delivery onCallAlert(Candidate candidate) {
+        return table.get(candidate.rules.context().alias(), Channel.ON_CALL.key());
+    }
+
+    /** Returns the cause that the table has, which survives a restart; null if it has none. */
+    private @Nullable String storedCause(Candidate candidate) {
+        Delivery own = onCallAlert(candidate);
+        return pager || own == null ? labelOf(candidate) : own.alert.news().subjectOf(Statement.FOLDED);
+    }
+
+    /** Returns the cause with which Alertmanager has a page of this cluster, or null. */
+    private @Nullable String labelOf(Candidate candidate) {
+        return table.of(candidate.rules.context().alias()).stream()
+                .filter(each -> each.alert.pages())
+                .flatMap(each -> Stream.ofNullable(each.alert.reasons().causedBy()))
+                .findFirst()
+                .orElse(null);
     }
 }

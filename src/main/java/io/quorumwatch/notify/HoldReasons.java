@@ -10,8 +10,11 @@ import org.jspecify.annotations.Nullable;
 /** Reads why a delivery has sent nothing yet from its rows and its {@link DeliveryHolds}. It decides nothing. */
 record HoldReasons(Outbox outbox, DeliveryProtocol protocol) {
 
-    /** Empty if it has nothing to send, or if its message is on its way. */
+    /** Empty if it has nothing to send, if its message is on its way, or if {@link FoldedPages} lists it. */
     Optional<HeldMessage> of(Delivery delivery) {
+        if (delivery.isFolded()) {
+            return Optional.empty();
+        }
         if (delivery.isPending()) {
             return ofMessage(delivery);
         }

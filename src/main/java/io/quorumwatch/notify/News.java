@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an alert states, and what its messages have stated. {@link NewsRule} decides which difference is worth a message.
@@ -86,6 +87,16 @@ public record News(Set<String> current, Set<String> latest, List<String> earlier
 
     public boolean says(Statement kind) {
         return current.stream().anyMatch(key -> Statement.kindOf(key) == kind);
+    }
+
+    /** Returns the subject of a statement of this kind that it makes, or null. */
+    @Nullable
+    String subjectOf(Statement kind) {
+        return current.stream()
+                .filter(key -> Statement.kindOf(key) == kind)
+                .map(Statement::subjectOf)
+                .findFirst()
+                .orElse(null);
     }
 
     boolean lastSaid(Statement kind) {

@@ -80,6 +80,7 @@ record NewsRule(
         if (!absenceGrace.isZero()) {
             keys.addAll(new RoutineWork(content, incident, context).statements(keys));
         }
+        context.others().statements(next, known).forEach(keys::add);
         known = forPeople ? withoutFinished(known, keys, content) : known;
         // An agent that is short of CPU loses sight of an outage again and again, which says nothing about the cluster.
         boolean blinded = known.lastSaid(Statement.OUTAGE)

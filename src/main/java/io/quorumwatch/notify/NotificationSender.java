@@ -253,6 +253,7 @@ final class NotificationSender {
         recordMessages(notification, error);
         if (error == null) {
             protocol.delivered(notification, posted.result(), Duration.ofNanos(shared.nanos() - beganNanos));
+            reconciler.folds().review();
         }
         lastRejection.record(notification, error);
         // A backoff before the overtaking message would let a receiver recover in between, and so lose the resolution.

@@ -105,6 +105,7 @@ public final class Outbox {
         return table.all().stream()
                 .filter(hasMessage)
                 .filter(each -> isConfirmedAfterRestart(each)
+                        && !each.isFolded()
                         && !each.holds.outagePage.isActive(nanos)
                         && nanos >= each.retries.dueNanos())
                 .sorted(MOST_URGENT_FIRST)
@@ -187,13 +188,13 @@ public final class Outbox {
     boolean isBehind() {
         return table.all().stream()
                 .filter(each -> !(each.alert.resolved() && ClusterConfig.AGENT.equals(each.alert.cluster())))
-                .anyMatch(each -> each.isPending() && each.holds.late.hold() == Hold.NONE);
+                .anyMatch(each -> each.isPending() && !each.isFolded() && each.holds.late.hold() == Hold.NONE);
     }
 
     /** Whether the receiver is missing the page of a cluster whose fault may still exist. */
     boolean missesPage() {
         return table.all().stream()
-                .filter(each -> each.isPending() && each.holds.late.hold() != Hold.RECOVERING)
+                .filter(each -> each.isPending() && !each.isFolded() && each.holds.late.hold() != Hold.RECOVERING)
                 .anyMatch(each -> !each.alert.resolved()
                         && each.alert.severity().pages()
                         && !ClusterConfig.AGENT.equals(each.alert.cluster()));

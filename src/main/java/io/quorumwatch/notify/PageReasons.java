@@ -87,7 +87,7 @@ public record PageReasons(
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Returns the store whose page stands for this one at Alertmanager, or null. */
+    /** Returns the store or the host whose page stands for this one at Alertmanager, or null. */
     public @Nullable String causedBy() {
         return sent.stream()
                 .filter(each -> each.startsWith(CAUSED_BY))

@@ -44,7 +44,7 @@ public enum ReceiverRole {
     }
 
     /** Whether it is known to wake nobody, so that a pager can cover it. */
-    boolean isChatOrMail() {
+    public boolean isChatOrMail() {
         return this == CHAT_OR_MAIL || this == CHAT_PRESET;
     }
 }

@@ -103,11 +103,20 @@ final class Reconciler {
         String slot = slot(channel, incident);
         Delivery delivery = table.get(rules.context().alias(), slot);
         Alert wanted = rules.next(channel, openAlert(delivery));
-        Alert next = wanted == null ? null : folds.apply(openAlert(delivery), wanted);
+        if (wanted == null) {
+            return;
+        }
+        FoldedPages.Routing routing = folds.apply(delivery, wanted);
+        boolean wasFolded = delivery != null && delivery.isFolded();
+        if (delivery != null && !wanted.resolved()) {
+            delivery.holds.folded = routing.held();
+        }
+        Alert next = routing.alert();
         if (next == null) {
             return;
         }
         if (delivery != null
+                && !wasFolded
                 && protocol.sendsEndedPages()
                 && undelivered.defer(
                         delivery, next, rules.context().conditions(), () -> update(incident, rules.context(), 0))) {
@@ -120,6 +129,7 @@ final class Reconciler {
         if (delivery == null) {
             delivery = table.create(slot, next);
             delivery.holds.reevaluation.holdUntil(heldUntilNanos);
+            delivery.holds.folded = routing.held();
             delivery.untried = true;
             delivery.revisedNanos = shared.nanos();
             protocol.apply(delivery, next);
@@ -133,7 +143,8 @@ final class Reconciler {
 
     /** Whether this agent has nothing to send, although the receiver's latest message from the fleet says something else. */
     private boolean isContradicted(Delivery delivery, Alert next, Incident incident) {
-        return !delivery.isPending()
+        return !delivery.isFolded()
+                && !delivery.isPending()
                 && !delivery.isUnannounced()
                 && !next.resolved()
                 && (next.severity().pages() || !delivery.hasWaitingNews())

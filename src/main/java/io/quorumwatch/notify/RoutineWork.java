@@ -46,7 +46,7 @@ final class RoutineWork {
     private final Runbook runbook;
 
     /** {@link #ABSENCES} and those of the profile. */
-    private final Set<String> absences = new HashSet<>(ABSENCES);
+    private final Set<String> absences;
 
     /** A rollout takes one member at a time, apart from those with an auxiliary role. */
     private final boolean severalDown;
@@ -66,9 +66,8 @@ final class RoutineWork {
         this.content = content;
         notable = context.absences();
         lookup = context.conditions();
-        WatchPlan plan = lookup.plan();
-        runbook = Runbook.of(plan == null ? Catalogue.DEFAULT : plan.catalogue());
-        absences.addAll(runbook.keys(Behaviour.ABSENCE));
+        runbook = runbookOf(lookup);
+        absences = absences(runbook);
         long down = incident.conditions().stream()
                 .filter(each ->
                         each.condition().equals(Condition.MEMBER_DOWN.key()) && each.firing() && !each.recovering())
@@ -157,12 +156,28 @@ final class RoutineWork {
         return keys;
     }
 
+    /** Whether a member that is away or starting can cause the condition. */
+    static boolean mayFollowFromAbsence(IncidentCondition condition, ConditionLookup lookup) {
+        return CONSEQUENCES.contains(condition.condition())
+                || runbookOf(lookup).has(condition.condition(), Behaviour.FOLLOWS_START)
+                || lookup.mayFollowFromStop(condition);
+    }
+
+    /** Returns the causes that say no more than that a member is away. */
+    static Set<String> absences(Runbook runbook) {
+        Set<String> causes = new HashSet<>(ABSENCES);
+        causes.addAll(runbook.keys(Behaviour.ABSENCE));
+        return causes;
+    }
+
+    private static Runbook runbookOf(ConditionLookup lookup) {
+        WatchPlan plan = lookup.plan();
+        return Runbook.of(plan == null ? Catalogue.DEFAULT : plan.catalogue());
+    }
+
     private boolean isRoutine(IncidentCondition condition) {
         String member = condition.subject();
-        boolean listed = countsPatching(condition)
-                || CONSEQUENCES.contains(condition.condition())
-                || runbook.has(condition.condition(), Behaviour.FOLLOWS_START)
-                || lookup.mayFollowFromStop(condition);
+        boolean listed = countsPatching(condition) || mayFollowFromAbsence(condition, lookup);
         if (!listed
                 || severalDown
                 || condition.severity().pages()

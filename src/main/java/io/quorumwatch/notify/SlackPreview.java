@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -70,6 +71,11 @@ public final class SlackPreview {
 
     public void update(WaitResults waits) {
         dispatcher.update(waits);
+    }
+
+    /** Returns the store or the host whose message now stands for a cluster's, by cluster. */
+    public Map<String, String> folds() {
+        return dispatcher.folds();
     }
 
     private static String displayed(JsonObject element) {

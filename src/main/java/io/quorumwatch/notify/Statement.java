@@ -55,6 +55,14 @@ public enum Statement {
     ABSENT_AGAIN,
     /** This symptom of an absence is still there although every member is back. */
     LINGERING,
+    /** This {@link HostNote} names the members of a lost host. */
+    LOST_HOST,
+    /** This {@link HostNote} names the members of a lost host that may still accept writes. */
+    FENCES,
+    /** The message about this store or host stands for the alert's. No message has this statement. */
+    FOLDED,
+    /** The page has left its fold for this reason. */
+    LEFT_FOLD,
     /** The statement with this key could be due to routine work. */
     ROUTINE,
     /** The statements about steps follow from their actions. Those that 0.6.0 stored follow from their wording. */

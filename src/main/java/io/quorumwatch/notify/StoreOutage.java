@@ -3,6 +3,7 @@ package io.quorumwatch.notify;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Severity;
 import java.time.Duration;
@@ -13,14 +14,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest proven outage of a store. It outlives the store's incident, because dependents return later.
+ * The latest outage of a store that was proven, or that its dependents have witnessed. It outlives the store's incident, because dependents return later.
  *
+ * @param incident the id of its incident
  * @param severity that of its page
  * @param planned whether a maintenance window covers it
- * @param overSince since when the store is no longer proven down; null while it is
- * @param served how long it was not proven down before its latest relapse
+ * @param overSince since when nothing shows that the store is down; null while something does
+ * @param served how long that was so before its latest relapse
  */
 record StoreOutage(
+        String incident,
         Instant startedAt,
         Severity severity,
         boolean planned,
@@ -30,10 +33,11 @@ record StoreOutage(
     /** Returns the store's latest outage after a change of its incident, or null if it has had none. */
     static @Nullable StoreOutage next(@Nullable StoreOutage before, Incident incident) {
         Outage outage = incident.outage();
-        if (outage == null || !outage.proven()) {
+        StoreOutage same =
+                before != null && outage != null && before.startedAt.equals(outage.startedAt()) ? before : null;
+        if (outage == null || !(outage.proven() || isWitnessed(incident) || same != null)) {
             return before == null ? null : before.overAt(incident.at());
         }
-        StoreOutage same = before != null && before.startedAt.equals(outage.startedAt()) ? before : null;
         IncidentCondition condition = Outages.conditionOf(incident);
         boolean down = isDown(incident, outage);
         Duration served = Duration.ZERO;
@@ -41,6 +45,7 @@ record StoreOutage(
             served = down ? same.servedUntil(incident.at()) : same.served;
         }
         StoreOutage known = new StoreOutage(
+                incident.id(),
                 outage.startedAt(),
                 condition == null ? Severity.PAGE : condition.severity(),
                 (condition != null && condition.firing()) ? !condition.unplanned() : (same != null && same.planned),
@@ -59,15 +64,19 @@ record StoreOutage(
         return !incident.resolved()
                 && outage.open()
                 && impact != null
-                && impact.service() == Impact.Service.NOT_SERVING;
+                && (impact.service() == Impact.Service.NOT_SERVING || isWitnessed(incident));
+    }
+
+    private static boolean isWitnessed(Incident incident) {
+        return IncidentFact.find(incident.facts(), IncidentFact.Kind.DEPENDENTS_CUT_OFF) != null;
     }
 
     /** Returns it as over since this time, unless it already is. */
     StoreOutage overAt(Instant time) {
-        return overSince != null ? this : new StoreOutage(startedAt, severity, planned, time, served);
+        return overSince != null ? this : new StoreOutage(incident, startedAt, severity, planned, time, served);
     }
 
-    /** Returns all the time in which the store was not proven down. A step back of the clock adds to it, so that no wait is without a limit. */
+    /** Returns all the time in which nothing showed that the store is down. A step back of the clock adds to it, so that no wait is without a limit. */
     Duration servedUntil(Instant time) {
         return overSince == null
                 ? served

@@ -20,7 +20,7 @@
  *   <li>No hold is without a limit. {@code DeliveryHolds} lists them.
  * </ul>
  *
- * <p>The page of a store can stand for those of its dependents: see {@code FoldRule}.
+ * <p>The message about a store or a lost host can stand for those of other clusters: see {@code FoldRule}.
  */
 @NullMarked
 package io.quorumwatch.notify;

@@ -20,6 +20,7 @@ import io.quorumwatch.testing.TestClusters;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,12 +45,12 @@ class FoldedPagesTest {
     }
 
     @Test
-    void theStoresOutageWakesOnceAndEveryOtherReceiverKnowsOfBoth() {
+    void theStoresOutageWakesOnceAndOnlyProgramsGetBoth() {
         bothGoDown();
 
         assertWoken("kv");
         assertThat(world.pagerDuty.last().json().encode()).contains("db depends on kv.");
-        assertThat(world.slack.news()).contains("kv page", "db page");
+        assertThat(world.slack.news()).containsExactly("kv page");
         assertThat(world.webhook.news()).contains("kv page", "db page");
         assertThat(alertsOfDb())
                 .singleElement()
@@ -57,9 +58,8 @@ class FoldedPagesTest {
                 .contains("\"caused_by\":\"kv\"", "\"outage\":\"true\"", "\"severity\":\"page\"");
         assertThat(world.agent().activity.causedBy(open("db"))).isEqualTo("kv");
         assertThat(world.agent().activity.waiting("db"))
-                .singleElement()
-                .asString()
-                .contains("folded");
+                .hasSize(2)
+                .allMatch(each -> each.reason().equals("folded"));
 
         recover("kv");
         run(100);
@@ -68,6 +68,8 @@ class FoldedPagesTest {
 
         assertWoken("kv");
         assertThat(world.pagerDuty.news()).containsExactly("kv page", "kv resolved");
+        assertThat(world.slack.news()).containsExactly("kv resolved");
+        assertThat(world.slack.last().json().encode()).contains("db is still down.");
         assertThat(world.alertmanager.open()).isEmpty();
     }
 
@@ -158,6 +160,7 @@ class FoldedPagesTest {
 
         assertWoken("kv", "db");
         assertThat(alertsOfDb()).singleElement().asString().doesNotContain("caused_by");
+        assertThat(world.pagerDuty.last().json().encode()).contains("Own fault (m0 down): ");
         assertThat(world.agent().activity.causedBy(open("db"))).isNull();
     }
 
@@ -171,15 +174,14 @@ class FoldedPagesTest {
             world.kill(world.agent());
             world.agent().start(world.journal(Untold.NOTHING, resolved), false);
             world.agent().dispatcher().update(open("db"));
-            run(40);
-            assertThat(person.byAlertmanager).hasSize(1);
-        } else {
-            run(58);
-            assertWoken("kv");
         }
-        run(agentRestarts ? 28 : 10);
-
+        run(58);
+        assertWoken("kv");
+        assertThat(world.slack.news()).containsExactly("kv page", "kv resolved");
+        run(10);
         assertWoken("kv", "db");
+        assertThat(world.pagerDuty.last().json().encode()).contains("Outlasts the outage of kv: db is down");
+        assertThat(world.slack.last().json().encode()).contains("Outlasts the outage of kv: db is down");
     }
 
     @Test
@@ -339,6 +341,80 @@ class FoldedPagesTest {
     }
 
     @Test
+    void aPageThatIsAcceptedLateStandsForTheDependentsThatAreStillUnsent() {
+        world.pagerDuty.mode = ModelReceiver.Mode.DOWN;
+        bothGoDown();
+        world.pagerDuty.mode = ModelReceiver.Mode.WORKS;
+        run(120);
+        assertThat(person.byPagerDuty)
+                .extracting(OnCallPerson.Page::cluster)
+                .contains("kv")
+                .doesNotContain("db");
+
+        recover("kv");
+        run(130);
+        assertThat(person.byPagerDuty).extracting(OnCallPerson.Page::cluster).contains("db");
+    }
+
+    @Test
+    void aWarningOfItsOwnReachesChatAndWakesNobody() {
+        bothGoDown();
+        publish("db", outageOf("db"), Service.NOT_SERVING, List.of(), warning("certificate-expiring", now()));
+        run(5);
+
+        assertThat(world.slack.news()).containsExactly("kv page", "db page");
+        assertWoken("kv");
+    }
+
+    @Test
+    void aWarningThatChatHasHadForLongPreventsNoFold() {
+        IncidentCondition standing = warning("certificate-expiring", now());
+        publish("db", null, Service.SERVING, List.of(), standing);
+        run(100);
+        down("kv", Outage.starting(now(), true));
+        run(20);
+        publish("db", Outage.starting(now(), true), Service.NOT_SERVING, List.of(), standing);
+        run(60);
+
+        assertThat(world.slack.news()).containsExactly("db warning", "kv page");
+    }
+
+    @Test
+    void anOutageThatIsLongOverStandsForNoWarning() {
+        down("kv", Outage.starting(now(), true));
+        run(20);
+        recover("kv");
+        run(600);
+        publish(
+                "db",
+                null,
+                Service.SERVING,
+                List.of(),
+                new IncidentCondition("dcs-unreachable", "m0", Severity.WARNING, now(), true, null, false, true));
+        run(60);
+
+        assertThat(world.agent().dispatcher().folds()).isEmpty();
+    }
+
+    @Test
+    void anUnseenStoreStandsForItsDependentsWhileTheyCannotReachItEither() {
+        Outage unseen = Outage.starting(now(), false);
+        publish(
+                "kv",
+                unseen,
+                Service.UNKNOWN,
+                List.of(new IncidentFact(IncidentFact.Kind.DEPENDENTS_CUT_OFF, List.of(), List.of(), null, "db")));
+        run(20);
+        down("db", Outage.starting(now(), true));
+        run(600);
+        assertWoken("kv");
+
+        publish("kv", unseen, Service.UNKNOWN, List.of());
+        run(130);
+        assertWoken("kv", "db");
+    }
+
+    @Test
     void aStoreThatIsOnlyUnseenStandsForNothing() {
         publish("kv", Outage.starting(now(), false), Service.UNKNOWN, List.of());
         run(20);
@@ -405,7 +481,10 @@ class FoldedPagesTest {
                 now(),
                 openedAt,
                 null,
-                Severity.PAGE,
+                conditions.stream()
+                        .map(IncidentCondition::severity)
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow(),
                 conditions,
                 List.of(Trouble.cause("unknown", "Read the log.")),
                 null,
@@ -419,6 +498,10 @@ class FoldedPagesTest {
 
     private static IncidentCondition page(String condition, Instant since) {
         return new IncidentCondition(condition, null, Severity.PAGE, since, true, null);
+    }
+
+    private static IncidentCondition warning(String condition, Instant since) {
+        return new IncidentCondition(condition, null, Severity.WARNING, since, true, null);
     }
 
     private void recover(String cluster) {

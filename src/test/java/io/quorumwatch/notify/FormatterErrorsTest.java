@@ -48,6 +48,7 @@ class FormatterErrorsTest {
                 DeliveryStore.NONE,
                 world.agent(),
                 (alias, cluster) -> Trouble.context(cluster).guardedBy(barrier),
+                new CommonCauses(new OpenIncidents()),
                 world.time);
         Outbox outbox = new Outbox(receiver, new AttemptHistory(shared), shared);
         DeliveryProtocol protocol = receiver.integration().delivery(outbox, world.agent());

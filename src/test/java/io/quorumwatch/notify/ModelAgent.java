@@ -142,6 +142,7 @@ final class ModelAgent implements LocalMonitor {
             Sight sight = blind ? Sight.UNSEEN : world.isDown(cluster) ? Sight.DOWN : Sight.SERVING;
             boolean changed = watch.evaluate(
                     sight,
+                    world.hostOf(cluster),
                     world.showsLesserPage(cluster, this),
                     world.showsSecondReason(cluster, this),
                     world.showsWarning(cluster),

@@ -69,8 +69,11 @@ final class ModelReceiver {
     }
 
     /** The subject of a mail, or the headline in a template. */
+    /** The words before the cluster's name in a page that has left its fold. */
+    private static final String REASON_TO_WAKE = "(?:[A-Z][a-z]+ [^:]+: )?";
+
     private static final Pattern HEADLINE =
-            Pattern.compile("(?:Resolved|(?:Firing|Updated|Reminder) \\((\\w+)\\))[]:] ([^ :]+)");
+            Pattern.compile("(?:Resolved|(?:Firing|Updated|Reminder) \\((\\w+)\\))[]:] " + REASON_TO_WAKE + "([^ :]+)");
 
     final Kind kind;
     final List<Message> messages = new ArrayList<>();
@@ -280,7 +283,7 @@ final class ModelReceiver {
                             : severity(payload.getString("severity").replace("error", "page")),
                     json);
         }
-        Matcher header = Pattern.compile("\\w+(?: \\((\\w+)\\))?: ([^ :]+).*")
+        Matcher header = Pattern.compile("\\w+(?: \\((\\w+)\\))?: " + REASON_TO_WAKE + "([^ :]+).*")
                 .matcher(json.getJsonArray("blocks")
                         .getJsonObject(0)
                         .getJsonObject("text")

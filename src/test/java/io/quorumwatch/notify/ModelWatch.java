@@ -6,6 +6,7 @@ import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Resolution;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A model of one agent's evaluation of one cluster, which is cheap enough for a world of fifty. Its conditions have pending and recovery
@@ -47,6 +49,14 @@ final class ModelWatch {
         }
     }
 
+    /** What has become of the member m2. */
+    enum Host {
+        UP,
+        SILENT,
+        /** It was the primary, and another member has taken over. */
+        REPLACED
+    }
+
     static final int OUTAGE_PENDING_SECONDS = 10;
     static final int UNSEEN_PENDING_SECONDS = 60;
     static final int RECOVERY_SECONDS = 15;
@@ -56,6 +66,7 @@ final class ModelWatch {
     private static final Topic LESSER_PAGE = new Topic("crash-loop", "m2");
     private static final Topic SECOND_REASON = new Topic("crash-loop", "m1");
     private static final Topic WARNING = new Topic("certificate-expiring", "m2");
+    private static final Topic FORMER_LEADER = new Topic("split-brain-risk", "m2");
     private static final Topic RISK = new Topic("history-lost", null);
 
     private final String cluster;
@@ -64,6 +75,7 @@ final class ModelWatch {
     private final Map<Topic, Instant> lastTrue = new TreeMap<>();
     private final Map<Topic, IncidentCondition> firing = new TreeMap<>();
     private Sight sight = Sight.SERVING;
+    private Host host = Host.UP;
     private Instant scrapedAt;
     private Incident incident;
     private Outage outage;
@@ -86,23 +98,27 @@ final class ModelWatch {
     }
 
     /** Evaluates one second, and returns whether the observation has changed. */
-    boolean evaluate(Sight seen, boolean lesserPage, boolean secondReason, boolean warning, boolean risk, Instant now) {
+    boolean evaluate(
+            Sight seen,
+            Host ofM2,
+            boolean lesserPage,
+            boolean secondReason,
+            boolean warning,
+            boolean risk,
+            Instant now) {
         if (now.isBefore(readyAt)) {
             return false;
         }
-        boolean changed = scrapedAt == null || seen != sight;
+        boolean changed = scrapedAt == null || seen != sight || ofM2 != host;
+        host = ofM2;
         scrapedAt = now;
         sight = seen;
         downMillis += seen == Sight.DOWN ? 1000 : 0;
         unseenMillis += seen == Sight.UNSEEN ? 1000 : 0;
         for (String member : Sight.UNSEEN.failed()) {
-            track(
-                    new Topic("member-down", member),
-                    seen.failed().contains(member),
-                    Severity.WARNING,
-                    PENDING_SECONDS,
-                    now);
+            track(new Topic("member-down", member), failed().contains(member), Severity.WARNING, PENDING_SECONDS, now);
         }
+        track(FORMER_LEADER, host == Host.REPLACED && seen != Sight.UNSEEN, Severity.PAGE, PENDING_SECONDS, now);
         track(LESSER_PAGE, lesserPage && seen != Sight.UNSEEN, Severity.PAGE, PENDING_SECONDS, now);
         track(SECOND_REASON, secondReason && seen != Sight.UNSEEN, Severity.PAGE, PENDING_SECONDS, now);
         track(WARNING, warning && seen != Sight.UNSEEN, Severity.WARNING, PENDING_SECONDS, now);
@@ -161,6 +177,7 @@ final class ModelWatch {
         if (open != null
                 && open.conditions().equals(conditions)
                 && impact().equals(open.impact())
+                && facts().equals(open.facts())
                 && Objects.equals(own, open.outage())) {
             return false;
         }
@@ -177,7 +194,7 @@ final class ModelWatch {
                 null,
                 impact(),
                 new Durations(downMillis, 0, unseenMillis, downMillis > 0 ? 1 : 0),
-                List.of(),
+                facts(),
                 null,
                 own,
                 List.of());
@@ -190,7 +207,21 @@ final class ModelWatch {
             case DOWN -> Impact.Service.NOT_SERVING;
             case UNSEEN -> Impact.Service.UNKNOWN;
         };
-        return new Impact(service, sight.failed().stream().collect(Collectors.toMap(name -> name, name -> "down")));
+        return new Impact(service, failed().stream().collect(Collectors.toMap(name -> name, name -> "down")));
+    }
+
+    private List<String> failed() {
+        return Stream.concat(sight.failed().stream(), Stream.of("m2").filter(member -> host != Host.UP))
+                .distinct()
+                .toList();
+    }
+
+    /** The silence keeps its start when the agent restarts, as its condition does. */
+    private List<IncidentFact> facts() {
+        IncidentCondition down = firing.get(new Topic("member-down", "m2"));
+        return host == Host.UP || down == null
+                ? List.of()
+                : List.of(new IncidentFact(IncidentFact.Kind.SILENT, List.of("m2"), List.of(), down.since(), null));
     }
 
     Incident incident() {
@@ -217,7 +248,7 @@ final class ModelWatch {
         Map<Boolean, Map<String, Instant>> failed = Sight.UNSEEN.failed().stream()
                 .filter(member -> scrapedAt != null)
                 .collect(Collectors.partitioningBy(
-                        sight.failed()::contains, Collectors.toMap(member -> member, member -> scrapedAt)));
+                        failed()::contains, Collectors.toMap(member -> member, member -> scrapedAt)));
         HealthStatus status = serves() ? HealthStatus.READY : HealthStatus.NOT_READY;
         ComponentHealth health = new ComponentHealth(cluster + "/service", status, null, now, now, true, Map.of());
         return new Observation(

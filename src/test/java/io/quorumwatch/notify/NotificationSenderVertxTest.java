@@ -84,6 +84,7 @@ class NotificationSenderVertxTest {
                         DeliveryStore.NONE,
                         new Simulation(1).agent(),
                         (alias, cluster) -> Trouble.context(cluster),
+                        new CommonCauses(new OpenIncidents()),
                         time),
                 time,
                 (unused, outcome) -> outcomes.add(outcome));

@@ -175,7 +175,7 @@ final class PagingPromises {
         }
     }
 
-    /** The page of its store has stood for the cluster's outage at every pager. Chat, mail and Alertmanager still know of it. */
+    /** The page of its store has stood for the cluster's outage at every pager, and in chat and mail. Alertmanager still knows of it. */
     void checkFolded(String cluster, Instant since) {
         for (ModelReceiver receiver : world.working()) {
             if (wakesThePerson(receiver)) {
@@ -184,7 +184,55 @@ final class PagingPromises {
             boolean reported = receiver.messages.stream()
                     .anyMatch(
                             each -> each.cluster().equals(cluster) && each.at().isAfter(since));
-            check(reported || receiver.kind == Kind.PAGERDUTY, cluster, receiver + " never heard of the outage");
+            boolean expected = receiver.kind == Kind.ALERTMANAGER;
+            check(
+                    reported == expected,
+                    cluster,
+                    receiver + (expected ? " never heard of the outage" : " got the folded outage"));
+        }
+    }
+
+    /** No agent holds any of the cluster's messages for a fold, so they leave when they would without one. */
+    void checkNotFolded(String cluster) {
+        for (SimulatedAgent agent : receivers.live()) {
+            check(!agent.dispatcher().folds().containsKey(cluster), cluster, agent.name + " still folds it");
+        }
+    }
+
+    /** Alertmanager has woken the person for the cluster, because the page about its cause was silenced from the start. */
+    void checkWokenDespiteSilence(String cluster, Instant since) {
+        ModelReceiver alertmanager = receivers.alertmanager;
+        check(
+                !world.working().contains(alertmanager)
+                        || !wakeUps(alertmanager, cluster, since).isEmpty(),
+                cluster,
+                "a silenced page stood for it");
+    }
+
+    /** Each working pager has woken the person for the cluster's former primary, or for another with a page that is open and names it. */
+    void checkAskedToFence(String cluster, Instant since) {
+        for (ModelReceiver pager : world.working()) {
+            boolean asked = !wakesThePerson(pager)
+                    || world.clusters.stream()
+                            .filter(each -> !wakeUps(pager, each, since).isEmpty())
+                            .flatMap(each -> pages(pager, each))
+                            .filter(page -> !page.key().contains("caused_by"))
+                            .anyMatch(page -> page.cluster().equals(cluster)
+                                    || page.json().encode().matches("(?s).*m2 of " + cluster + "[,.].*"));
+            check(asked, cluster, pager + " has no page that names its former primary");
+        }
+    }
+
+    /** Another cluster's message has stood for this one's, which has woken nobody and is not in chat or mail. */
+    void checkFoldedIntoHost(String cluster, Instant since) {
+        for (ModelReceiver receiver : world.working()) {
+            boolean sent = receiver.isPager()
+                    ? wakesThePerson(receiver)
+                            && !wakeUps(receiver, cluster, since).isEmpty()
+                    : receiver.messages.stream()
+                            .anyMatch(each ->
+                                    each.cluster().equals(cluster) && each.at().isAfter(since));
+            check(!sent, cluster, receiver + " got it beside the page about its host");
         }
     }
 

@@ -92,6 +92,7 @@ final class PagingWorld {
     private final Set<String> second = new HashSet<>();
     private final Set<String> warning = new HashSet<>();
     private final Set<String> risk = new HashSet<>();
+    private final Map<String, ModelWatch.Host> hosts = new HashMap<>();
     private final List<String> history = new ArrayList<>();
     private final Instant start;
     private List<ModelAgent> witnesses = List.of();
@@ -193,6 +194,10 @@ final class PagingWorld {
         return warning.contains(cluster);
     }
 
+    ModelWatch.Host hostOf(String cluster) {
+        return hosts.getOrDefault(cluster, ModelWatch.Host.UP);
+    }
+
     boolean showsRisk(String cluster) {
         return risk.contains(cluster);
     }
@@ -260,7 +265,32 @@ final class PagingWorld {
     /** Reloads the agents, so that these clusters name the store. */
     void useStore(String store, List<String> dependents) {
         note(dependents + " depend on " + store);
+        simulation.watch(Simulation.plan(store, Map.of()));
         dependents.forEach(each -> simulation.watch(Simulation.dependent(each, store)));
+    }
+
+    /** Reloads the agents, so that every cluster is a database with a member on each of three hosts. */
+    void useHosts() {
+        note("the clusters share their hosts");
+        clusters.forEach(each -> simulation.watch(Simulation.database(each, Map.of())));
+    }
+
+    void loseHost() {
+        note("the host m2 is lost");
+        clusters.forEach(each -> hosts.put(each, ModelWatch.Host.SILENT));
+    }
+
+    /** These clusters replace the primary that they had on the lost host. */
+    void failOver(List<String> replacing) {
+        note("failover of " + replacing);
+        replacing.forEach(each -> hosts.put(each, ModelWatch.Host.REPLACED));
+        replacing.forEach(each -> faults.add(new Fault(each, FaultKind.LESSER_PAGE, now(), Instant.MAX)));
+    }
+
+    /** The cluster no longer watches its member on the lost host. */
+    void releaseMember(String cluster) {
+        note(cluster + " releases m2");
+        hosts.remove(cluster);
     }
 
     /** Ends the outage of one cluster. */
@@ -282,6 +312,7 @@ final class PagingWorld {
         second.clear();
         warning.clear();
         risk.clear();
+        hosts.clear();
         faults.replaceAll(each -> new Fault(
                 each.cluster(), each.kind(), each.from(), each.until().equals(Instant.MAX) ? now() : each.until()));
     }

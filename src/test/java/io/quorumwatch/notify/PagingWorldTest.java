@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.notify.PagingWorld.Layout;
 import io.quorumwatch.testing.Seeds;
 import java.time.Instant;
@@ -56,6 +57,9 @@ class PagingWorldTest {
 
     /** Every agent knows by then that its receivers have the store's page, also over slow and failing links. */
     private static final int STORE_ACCEPTED_SECONDS = 80;
+
+    /** An evaluation, the fleet's exchange, the clocks' difference and a tick of the notifier. */
+    private static final int NOTICE_SECONDS = 6;
 
     private static final int MAX_DISTURBANCE_SECONDS = 130;
 
@@ -125,6 +129,8 @@ class PagingWorldTest {
         riskToData(laterDraws.nextBoolean() ? world.clusters : List.of(pick(world.clusters)));
         if (world.clusters.size() > 1) {
             storeOutage();
+            silencedStore();
+            lostHost();
         }
     }
 
@@ -258,8 +264,7 @@ class PagingWorldTest {
     /** One cluster is the store of the others. In a fleet, they have different owners. */
     private void storeOutage() {
         String store = pick(world.clusters);
-        List<String> dependents =
-                world.clusters.stream().filter(each -> !each.equals(store)).toList();
+        List<String> dependents = allBut(store);
         world.useStore(store, dependents);
         world.person.expireSilences();
         world.run(settlingSeconds());
@@ -300,19 +305,102 @@ class PagingWorldTest {
 
     /** Returns whether the dependents have a fault of their own by now. */
     private boolean endStoreOutage(String store, List<String> dependents) {
-        switch (random.nextInt(4)) {
-            case 0 -> world.beginRisk(dependents);
+        switch (random.nextInt(5)) {
+            case 0 -> {
+                world.beginRisk(dependents);
+                world.run(ModelWatch.OUTAGE_PENDING_SECONDS);
+            }
             case 1 -> {
                 world.repair(store);
-                world.run((int) FoldRule.RETURN_WITHIN.toSeconds());
+                world.run((int) Stores.RETURN_WITHIN.toSeconds());
             }
+            case 2 -> relapseUntilTwoMinutesAreServed(store);
             default -> {
                 world.repair(store);
                 world.run(random.nextInt(100));
                 return false;
             }
         }
+        world.run(NOTICE_SECONDS);
+        dependents.forEach(promises::checkNotFolded);
         return true;
+    }
+
+    /** The store fails again before its outage has ended. An agent may miss a second of each return. */
+    private void relapseUntilTwoMinutesAreServed(String store) {
+        for (int served = 0; served < Stores.RETURN_WITHIN.toSeconds(); ) {
+            int seconds = 6 + random.nextInt(ModelWatch.RECOVERY_SECONDS - 7);
+            world.repair(store);
+            world.run(seconds);
+            served += seconds - 1;
+            world.beginOutage(List.of(store));
+            world.run(3 + random.nextInt(20));
+        }
+    }
+
+    /** The person silences the store before its outage, as for planned work. */
+    private void silencedStore() {
+        String store = pick(world.clusters);
+        List<String> dependents = allBut(store);
+        world.useStore(store, dependents);
+        world.note("the person silences " + store);
+        world.person.silence(store);
+        Instant since = world.now();
+        world.beginOutage(List.of(store));
+        world.run(random.nextInt(110));
+        world.beginOutage(dependents);
+        world.run(settlingSeconds());
+        dependents.forEach(each -> promises.checkWokenDespiteSilence(each, since));
+        world.repair();
+        world.person.expireSilences();
+        world.run(2 * settlingSeconds());
+        world.clusters.forEach(promises::checkResolved);
+    }
+
+    /** Every cluster had its primary on one host. The first to fail over pages, and the others follow. */
+    private void lostHost() {
+        world.useHosts();
+        String first = pick(world.clusters);
+        List<String> others = allBut(first);
+        boolean silenced = random.nextInt(4) == 0;
+        if (silenced) {
+            world.note("the person silences " + first);
+            world.person.silence(first);
+        }
+        Disturbance disturbance = random.nextBoolean() ? Disturbance.NONE : pick(DISTURBANCES_OF_A_RISK);
+        disturb(disturbance);
+        Instant since = world.now();
+        world.loseHost();
+        world.run(20);
+        world.failOver(List.of(first));
+        int delay = pick(List.of(0, random.nextInt(STORE_ACCEPTED_SECONDS), STORE_ACCEPTED_SECONDS));
+        world.run(delay);
+        world.failOver(others);
+        world.run(settlingSeconds() + MAX_DISTURBANCE_SECONDS);
+        (silenced ? others : world.clusters).forEach(each -> promises.checkAskedToFence(each, since));
+        if (disturbance == Disturbance.NONE && delay == STORE_ACCEPTED_SECONDS && !silenced) {
+            others.forEach(each -> promises.checkFoldedIntoHost(each, since));
+        }
+        if (random.nextBoolean()) {
+            world.releaseMember(first);
+            world.run(settlingSeconds());
+            others.forEach(each -> promises.checkAskedToFence(each, since));
+        } else {
+            String failing = pick(others);
+            Instant failedAt = world.now();
+            world.beginOutage(List.of(failing));
+            world.run(NOTICE_SECONDS);
+            promises.checkNotFolded(failing);
+            world.run(settlingSeconds());
+            promises.checkWoken(failing, failedAt);
+        }
+        world.repair();
+        world.run(2 * settlingSeconds());
+        world.clusters.forEach(promises::checkResolved);
+    }
+
+    private List<String> allBut(String cluster) {
+        return world.clusters.stream().filter(each -> !each.equals(cluster)).toList();
     }
 
     private void lastingWarning() {

@@ -89,6 +89,16 @@ final class Simulation {
         return PROFILES.profile(config).plan(config);
     }
 
+    /** A Patroni cluster. The members of all clusters are on the hosts that they are named after. */
+    static WatchPlan database(String cluster, Map<String, String> labels) {
+        ClusterConfig plain = TestClusters.of(cluster, "patroni", Map.of(), "m0", "m1", "m2");
+        ClusterConfig config = plain.withOptions(plain.options().withLabels(labels))
+                .withMembers(plain.members().stream()
+                        .map(each -> each.withHost(each.name()))
+                        .toList());
+        return PROFILES.profile(config).plan(config);
+    }
+
     SimulatedAgent agent() {
         return agents.get(0);
     }

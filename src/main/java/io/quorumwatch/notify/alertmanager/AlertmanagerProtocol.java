@@ -56,7 +56,7 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     private final LabelSets labelSets;
     private final RestoredAlerts restored;
     private final ReceiverClock receiverClock;
-    private final StorePages storePages;
+    private final AudiblePages audiblePages;
     private @Nullable Destination current;
     private boolean clockRead;
     private long nextClockCorrectionNanos;
@@ -70,7 +70,7 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
         labelSets = new LabelSets(table, outbox.receipts());
         restored = new RestoredAlerts(table, shared);
         receiverClock = new ReceiverClock(shared.clock());
-        storePages = new StorePages(outbox, transport);
+        audiblePages = new AudiblePages(outbox, transport);
     }
 
     @Override
@@ -101,14 +101,14 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     }
 
     @Override
-    public boolean hasPassedOn(String store, Instant outageStart) {
-        return storePages.wasAudible(store, outageStart);
+    public boolean hasPassedOn(String cluster, Channel channel, Instant causeStart) {
+        return audiblePages.wasAudible(cluster, channel, causeStart);
     }
 
     /** The alert keeps its other labels, which inhibit the generated rules. */
     @Override
-    public Alert folded(Alert page, String store) {
-        return page.withReasons(page.reasons().withCausedBy(store));
+    public Alert folded(Alert page, String cause) {
+        return page.withReasons(page.reasons().withCausedBy(cause));
     }
 
     @Override
@@ -249,7 +249,7 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     @Override
     public void tick() {
         restored.holdAfterLongPause();
-        lookUpStorePages();
+        lookUpAudiblePages();
     }
 
     @Override
@@ -329,12 +329,12 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
         if (misdated) {
             repeatAll();
         }
-        lookUpStorePages();
+        lookUpAudiblePages();
     }
 
-    private void lookUpStorePages() {
+    private void lookUpAudiblePages() {
         if (current != null) {
-            storePages.lookUpIfDue(current);
+            audiblePages.lookUpIfDue(current);
         }
     }
 

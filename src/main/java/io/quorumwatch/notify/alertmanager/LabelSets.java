@@ -18,7 +18,7 @@ record LabelSets(AlertTable table, Receipts receipts) {
     private static final String ENDED_FAULT_START = "ended-fault-start";
     private static final String EPISODE_LABEL = "episode-label";
 
-    /** Followed by the name of the store. */
+    /** Followed by the name of the store or the host. */
     private static final String CAUSED_BY = "caused-by/";
 
     /** Only a new label set gains the episode label. On an open alert, it would make Alertmanager notify again. */

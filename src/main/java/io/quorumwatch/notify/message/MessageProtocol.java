@@ -10,6 +10,7 @@ import io.quorumwatch.notify.AttemptHistory.FailurePeriod;
 import io.quorumwatch.notify.Channel;
 import io.quorumwatch.notify.Delivery;
 import io.quorumwatch.notify.DeliveryReason;
+import io.quorumwatch.notify.HostNote;
 import io.quorumwatch.notify.MissedAlerts;
 import io.quorumwatch.notify.Outages;
 import io.quorumwatch.notify.Outbox;
@@ -18,6 +19,7 @@ import io.quorumwatch.notify.Receipts;
 import io.quorumwatch.notify.Receiver;
 import io.quorumwatch.notify.SequentialProtocol;
 import io.quorumwatch.notify.Statement;
+import io.quorumwatch.state.host.LostHost;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -53,8 +55,18 @@ final class MessageProtocol extends SequentialProtocol {
     }
 
     @Override
+    public boolean foldsPages() {
+        return forPeople && !receiver.config().allChanges();
+    }
+
+    @Override
     public void apply(Delivery delivery, Alert next) {
         if (next.resolved() && isUnsentRepeat(delivery) && !receipts.announced(next)) {
+            table.remove(delivery);
+            return;
+        }
+        if (next.resolved() && endsWithItsHost(delivery)) {
+            receipts.add(next, true);
             table.remove(delivery);
             return;
         }
@@ -85,8 +97,20 @@ final class MessageProtocol extends SequentialProtocol {
         return delivery.isPending() && !isUnsentRepeat(delivery);
     }
 
+    /**
+     * Whether it warned of a lost host, and another cluster's page has taken over. That page has the one resolution. A user's template may
+     * need each alert's end.
+     */
+    private boolean endsWithItsHost(Delivery delivery) {
+        HostNote host = HostNote.reportedBy(delivery.alert());
+        return delivery.isFolded()
+                && receiver.role().isChatOrMail()
+                && host != null
+                && delivery.alert().content().openedAt().isAfter(host.since().minus(LostHost.TOGETHER));
+    }
+
     private boolean isUnsentRepeat(Delivery delivery) {
-        return repeats.contains(delivery) && !delivery.isOpened() && !delivery.mayBeOpen();
+        return (repeats.contains(delivery) || delivery.isFolded()) && !delivery.isOpened() && !delivery.mayBeOpen();
     }
 
     private boolean isHeld(Delivery delivery) {
@@ -100,7 +124,7 @@ final class MessageProtocol extends SequentialProtocol {
             }
         }
         delivery.holds.news.set(hold);
-        return hold != null;
+        return hold != null || delivery.isFolded();
     }
 
     private static boolean isWorthItsResolution(Alert alert) {
@@ -233,6 +257,7 @@ final class MessageProtocol extends SequentialProtocol {
         return !outbox.attempts().isFailing()
                 && table.all().stream()
                         .noneMatch(each -> each.isPending()
+                                && !each.isFolded()
                                 && !each.isRejected()
                                 && !ClusterConfig.AGENT.equals(each.alert().cluster())
                                 && outbox.attempts().failuresSince(each.revisedNanos()) != null);

@@ -24,7 +24,8 @@ final class SharedAudiences {
             return false;
         }
         return ofCluster.stream()
-                .filter(other -> !other.isUnannounced() && !other.isRetired() && !other.isRejected())
+                .filter(other ->
+                        !other.isUnannounced() && !other.isFolded() && !other.isRetired() && !other.isRejected())
                 .map(Delivery::alert)
                 .filter(other -> !other.resolved() && (other.audience() == Audience.ON_CALL) != onCall)
                 .filter(other -> other.severity().compareTo(alert.severity()) >= 0)

@@ -5,7 +5,9 @@ import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.Channel;
 import io.quorumwatch.notify.Delivery;
 import io.quorumwatch.notify.DeliveryContext;
+import io.quorumwatch.notify.HostNote;
 import io.quorumwatch.notify.Outbox;
+import io.quorumwatch.notify.Statement;
 import io.quorumwatch.notify.Transport;
 import io.quorumwatch.notify.Transport.Destination;
 import java.time.Duration;
@@ -13,15 +15,15 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether Alertmanager has passed the page of a store on. It also accepts an alert that a silence or an inhibition suppresses,
+ * Finds out whether Alertmanager has passed on the page about a store or a lost host. It also accepts an alert that a silence or an inhibition suppresses,
  * and such a page must stand for no other. A page that was audible once stays so here, because the person whom it woke may silence it.
  */
-final class StorePages {
+final class AudiblePages {
 
-    /** Its time is the start of the outage. */
+    /** Its time is the start of the cause. */
     private static final String AUDIBLE = "audible";
 
     private static final Duration RETRY = Duration.ofSeconds(2);
@@ -36,26 +38,28 @@ final class StorePages {
     private final DeliveryContext shared;
     private final Transport transport;
 
-    /** By store, the start of the latest outage whose page was audible. */
-    private final Map<String, Instant> audible = new HashMap<>();
+    private record Page(String cluster, Channel channel) {}
+
+    /** The start of the latest cause whose page was audible. */
+    private final Map<Page, Instant> audible = new HashMap<>();
 
     private List<Delivery> lookedUp = List.of();
     private int lookups;
     private boolean inFlight;
     private long dueNanos;
 
-    StorePages(Outbox outbox, Transport transport) {
+    AudiblePages(Outbox outbox, Transport transport) {
         this.outbox = outbox;
         this.transport = transport;
         shared = outbox.shared();
     }
 
-    boolean wasAudible(String store, Instant outageStart) {
-        return outageStart.equals(audible.get(store))
-                || outbox.receipts().hasMark(store, Channel.OUTAGE, AUDIBLE, outageStart);
+    boolean wasAudible(String cluster, Channel channel, Instant causeStart) {
+        return causeStart.equals(audible.get(new Page(cluster, channel)))
+                || outbox.receipts().hasMark(cluster, channel, AUDIBLE, causeStart);
     }
 
-    /** Reads Alertmanager's alerts if it has accepted a store's page that has not been audible yet. The request delays no other. */
+    /** Reads Alertmanager's alerts if it has accepted such a page that has not been audible yet. The request delays no other. */
     void lookUpIfDue(Destination destination) {
         List<Delivery> pages =
                 outbox.table().all().stream().filter(this::isUnconfirmed).toList();
@@ -80,19 +84,31 @@ final class StorePages {
 
     private boolean isUnconfirmed(Delivery delivery) {
         Alert alert = delivery.alert();
-        Outage outage = alert.content().outage();
-        return alert.outage()
+        Instant start = causeStart(alert);
+        return start != null
                 && alert.pages()
-                && outage != null
                 && delivery.expiresAt() != null
-                && shared.isStore(alert.cluster())
-                && !wasAudible(alert.cluster(), outage.startedAt());
+                && !wasAudible(alert.cluster(), alert.channel(), start);
+    }
+
+    /** Returns null if the alert can stand for no other. */
+    private @Nullable Instant causeStart(Alert alert) {
+        Outage outage = alert.content().outage();
+        if (alert.outage()) {
+            return outage != null && shared.isStore(alert.cluster()) ? outage.startedAt() : null;
+        }
+        HostNote primaries = HostNote.find(Statement.FENCES, alert.news().current());
+        return primaries == null || alert.reasons().causedBy() != null ? null : primaries.since();
     }
 
     private void confirm(Alert page) {
-        Instant start = Objects.requireNonNull(page.content().outage()).startedAt();
-        audible.keySet().removeIf(store -> !shared.isStore(store));
-        audible.put(page.cluster(), start);
-        outbox.receipts().mark(page, AUDIBLE, start);
+        Instant start = causeStart(page);
+        audible.keySet()
+                .removeIf(each -> !shared.isStore(each.cluster())
+                        && outbox.table().of(each.cluster()).isEmpty());
+        if (start != null) {
+            audible.put(new Page(page.cluster(), page.channel()), start);
+            outbox.receipts().mark(page, AUDIBLE, start);
+        }
     }
 }
