@@ -8,13 +8,16 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.Parameters;
 import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.config.profile.ConfigVocabulary;
 import io.quorumwatch.internal.disk.DiskTrouble;
+import io.quorumwatch.profile.Profiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,8 +45,9 @@ record RecordedParts(List<ClusterConfig> clusters, List<Maintenance> maintenance
         List<ClusterConfig> all = new ArrayList<>();
         Set<Maintenance> maintenance = new LinkedHashSet<>();
         Map<Path, Set<String>> directories = new LinkedHashMap<>();
+        Map<String, Map<String, String>> referencesByCluster = new HashMap<>();
         for (Path part : parts(recording)) {
-            checkVersion(part);
+            Map<String, String> references = readManifest(part);
             Path config = file == null ? configIn(part) : file;
             boolean isForAll = file == null || part.equals(recording);
             AgentConfig loaded =
@@ -60,14 +64,32 @@ record RecordedParts(List<ClusterConfig> clusters, List<Maintenance> maintenance
             }
             all.addAll(clusters);
             directories.put(part, names);
+            names.forEach(name -> referencesByCluster.put(name, file == null ? references : Map.of()));
         }
+        all.replaceAll(cluster -> withReferences(cluster, referencesByCluster));
         return new RecordedParts(all, List.copyOf(maintenance), directories);
     }
 
-    /** Comes before the configuration is loaded, which in a newer recording may have unknown keys. */
-    private static void checkVersion(Path recording) {
+    /** Restores the parameters that name another recorded cluster. */
+    private static ClusterConfig withReferences(
+            ClusterConfig cluster, Map<String, Map<String, String>> referencesByCluster) {
+        ConfigVocabulary.ProfileTerms terms = Profiles.load().profile(cluster).terms();
+        Map<String, Object> parameters = new HashMap<>(cluster.parameters().values());
+        referencesByCluster.getOrDefault(cluster.name(), Map.of()).forEach((parameter, other) -> {
+            if (terms.namesCluster(parameter)
+                    && referencesByCluster.containsKey(other)
+                    && !other.equals(cluster.name())) {
+                parameters.put(parameter, other);
+            }
+        });
+        return cluster.withParameters(new Parameters(parameters));
+    }
+
+    /** Checks the version and returns the references. Comes before the configuration is loaded, which in a newer recording may have unknown keys. */
+    private static Map<String, String> readManifest(Path recording) {
         try {
             RecordingFormat.check(recording);
+            return RecordingFormat.references(recording);
         } catch (BadRecordingException unsupported) {
             throw CommandFailure.failed(String.valueOf(unsupported.getMessage()));
         } catch (IOException failure) {

@@ -98,6 +98,7 @@ final class ReplayCommand implements Callable<Integer> {
             }
             if (messages) {
                 replay.showMessages(printer::sent);
+                replay.showFolds(printer::fold);
             }
             replay.showRemarks(remark -> say(directory + ": " + remark));
             play(replay, directory, parts, printer::message);

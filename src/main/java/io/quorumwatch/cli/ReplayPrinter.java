@@ -9,6 +9,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.JsonLines;
 import io.quorumwatch.cli.replay.AdviceChange;
+import io.quorumwatch.cli.replay.FoldChange;
 import io.quorumwatch.cli.replay.HealthChange;
 import io.quorumwatch.cli.replay.SentMessage;
 import io.quorumwatch.notify.Reason;
@@ -76,6 +77,16 @@ final class ReplayPrinter {
                 message.watched(),
                 Map.of("text", message.text(), "reason", reason.key()),
                 "message: " + message.text() + "\nReason: " + reason.key() + ". " + reason.sentence());
+    }
+
+    void fold(FoldChange change) {
+        String cause = change.cause();
+        print(
+                "fold",
+                change.at(),
+                change.watched(),
+                cause == null ? Map.of("folded", false) : Map.of("folded", true, "caused_by", cause),
+                cause == null ? "fold: ended" : "fold: the message about " + cause + " stands for this cluster's");
     }
 
     private void print(String kind, Instant at, String cluster, Map<String, Object> fields, String text) {

@@ -98,6 +98,22 @@ public record ClusterConfig(
                 userProfile);
     }
 
+    /** Returns a copy with other parameters. */
+    public ClusterConfig withParameters(Parameters changed) {
+        return new ClusterConfig(
+                name,
+                profile,
+                pollEvery,
+                scrapeTimeout,
+                critical,
+                changed,
+                thresholds,
+                members,
+                discover,
+                options,
+                userProfile);
+    }
+
     /** Returns a copy with other options. */
     public ClusterConfig withOptions(ClusterOptions changed) {
         return new ClusterConfig(

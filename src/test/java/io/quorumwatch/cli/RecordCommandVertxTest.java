@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.cli.CliHarness.Ended;
 import io.quorumwatch.cli.console.ExitCode;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
+import io.quorumwatch.testing.TestClusters;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetSocket;
@@ -133,6 +135,26 @@ class RecordCommandVertxTest {
                 .map(JsonObject::new)
                 .extracting(line -> line.getString("watched"))
                 .contains("one", "other");
+    }
+
+    @Test
+    void aRecordingKeepsHostsAndTheStoresThatWereRecordedToo(Vertx vertx) throws Exception {
+        String both = cluster("kv", FakeMember.start(vertx, LEADER))
+                + cluster("db", FakeMember.start(vertx, LEADER))
+                        .replace("profile: etcd", "profile: patroni\n    parameters: {dcs: kv}")
+                        .replace("name: m0,", "name: m0, host: db-1,");
+
+        assertThat(record(both, "--for", "300ms").code()).isZero();
+
+        ClusterConfig withStore = RecordedParts.in(directory.resolve("r"), null, TestClusters.VOCABULARY)
+                .clusters()
+                .get(0);
+        assertThat(withStore.parameters().text("dcs")).isEqualTo("kv");
+        assertThat(withStore.members().get(0).declaredHost()).isEqualTo("db-1");
+        ClusterConfig alone = RecordedParts.in(directory.resolve("r/db"), null, TestClusters.VOCABULARY)
+                .clusters()
+                .get(0);
+        assertThat(alone.parameters().text("dcs")).isNull();
     }
 
     @Test

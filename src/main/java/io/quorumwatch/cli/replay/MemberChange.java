@@ -131,7 +131,8 @@ record MemberChange(
                         url,
                         MemberConfig.Access.PLAIN,
                         null)
-                .withPod(pod);
+                .withPod(pod)
+                .withHost(json.path("host").textValue());
     }
 
     private static Pod pod(JsonNode json) {

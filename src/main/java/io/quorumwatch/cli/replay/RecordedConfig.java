@@ -63,7 +63,7 @@ final class RecordedConfig {
                         parameters.put(name, value instanceof Duration time ? DurationText.format(time) : value));
         Profile profile = Profiles.load().profile(cluster);
         // Other clusters are not in this file, so a reference to one would make it invalid.
-        parameters.keySet().removeIf(name -> profile.terms().namesCluster(name));
+        parameters.keySet().removeAll(references(cluster).keySet());
         keys.put("parameters", parameters);
         Catalogue catalogue = profile.catalogue();
         Map<String, Object> thresholds = new TreeMap<>();
@@ -94,6 +94,14 @@ final class RecordedConfig {
             file.put("maintenance", works);
         }
         return new Yaml(options).dump(file);
+    }
+
+    /** The parameters that name another cluster, such as {@code dcs}. {@link RecordingFormat} keeps them. */
+    static Map<String, Object> references(ClusterConfig cluster) {
+        Profile profile = Profiles.load().profile(cluster);
+        Map<String, Object> references = new TreeMap<>(cluster.parameters().ofSystem());
+        references.keySet().removeIf(name -> !profile.terms().namesCluster(name));
+        return references;
     }
 
     /** The text of each file of the cluster's user profile, by its path in the recording. */
@@ -159,6 +167,9 @@ final class RecordedConfig {
         keys.put("role", member.role());
         if (member.metrics() != null) {
             keys.put("metrics", address(member.metrics(), member.name()));
+        }
+        if (member.declaredHost() != null) {
+            keys.put("host", member.declaredHost());
         }
         if (member.logs() != null) {
             keys.put("logs", logs(member.logs(), member.name()));

@@ -63,7 +63,7 @@ final class RecordingWriter implements Closeable {
                 cluster.scrapeTimeout().plus(LATE));
         Files.createDirectories(directory);
         refuseOccupied(directory, cluster);
-        writeFile(RecordingFormat.FILE, RecordingFormat.manifest());
+        writeFile(RecordingFormat.FILE, RecordingFormat.manifest(RecordedConfig.references(cluster)));
         writeFile(RecordingFiles.CONFIG, RecordedConfig.of(cluster, declared));
         for (Map.Entry<String, String> profile :
                 RecordedConfig.profileFiles(cluster).entrySet()) {

@@ -55,6 +55,7 @@ public final class Replay {
     private @Nullable Consumer<? super HealthChange> health;
     private @Nullable Consumer<? super AdviceChange> advice;
     private @Nullable Consumer<? super SentMessage> sent;
+    private Consumer<? super FoldChange> folds = change -> {};
 
     /**
      * What of a recording is to be seen.
@@ -96,6 +97,11 @@ public final class Replay {
         fresh.forEach(cluster -> this.clusters.add(cluster.get()));
     }
 
+    /** Together with the messages, also shows when those of a cluster are folded into another's. */
+    public void showFolds(Consumer<? super FoldChange> consumer) {
+        folds = consumer;
+    }
+
     /** This work is declared on the clusters. */
     public void declare(List<Maintenance> maintenance) {
         declared = List.copyOf(maintenance);
@@ -120,7 +126,7 @@ public final class Replay {
         ReplayedAgent agent = new ReplayedAgent(
                 clusters.stream().map(ReplayedCluster::plan).toList(),
                 declared,
-                new ReplayedAgent.Listeners(changes, health, advice, sent),
+                new ReplayedAgent.Listeners(changes, health, advice, sent, folds),
                 now);
         starts.accept(agent);
         for (int i = 0; previous != null && i < clusters.size(); i++) {

@@ -15,6 +15,7 @@ import io.quorumwatch.health.Aggregation;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthState;
+import io.quorumwatch.incident.IncidentBoard;
 import io.quorumwatch.incident.IncidentLifecycle;
 import io.quorumwatch.incident.IncidentTracker;
 import io.quorumwatch.incident.journal.ClusterMemory;
@@ -60,9 +61,11 @@ final class ReplayedAgent {
             Consumer<? super BusMessage> messages,
             @Nullable Consumer<? super HealthChange> health,
             @Nullable Consumer<? super AdviceChange> advice,
-            @Nullable Consumer<? super SentMessage> sent) {}
+            @Nullable Consumer<? super SentMessage> sent,
+            Consumer<? super FoldChange> folds) {}
 
     private final Map<String, Cluster> clusters = new LinkedHashMap<>();
+    private final IncidentBoard board = new IncidentBoard();
     private final Aggregation aggregation;
     private final CrossClusterEvaluator universes;
     private final Listeners listeners;
@@ -82,6 +85,7 @@ final class ReplayedAgent {
         Cluster(WatchPlan plan) {
             state = ClusterState.initial(plan);
             incidents = new IncidentLifecycle(plan);
+            incidents.useOpenIncidents(board);
             evaluators = Watchers.rulesFor(plan, ConcernRules.ALL).stream()
                     .map(rules -> new ConcernEvaluator(
                                     new ConcernJudge(plan, rules), nanos(), ReplayedAgent.this::aggregate)
@@ -100,7 +104,8 @@ final class ReplayedAgent {
         universes = ConcernRules.universes(plans);
         plans.forEach(plan -> clusters.put(plan.watched(), new Cluster(plan)));
         useWindows(windows);
-        notifier = Optional.ofNullable(listeners.sent()).map(sent -> new ReplayedNotifier(start, sent));
+        notifier =
+                Optional.ofNullable(listeners.sent()).map(sent -> new ReplayedNotifier(start, sent, listeners.folds()));
         notifier.ifPresent(each -> each.watch(plans));
     }
 
@@ -273,6 +278,7 @@ final class ReplayedAgent {
     }
 
     private void publish(Incident incident) {
+        board.show(incident);
         listeners.messages().accept(incident);
         notifier.ifPresent(each -> each.accept(incident));
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The notifier of a replay, with its clock and timers in virtual time. */
 final class ReplayedNotifier {
@@ -22,8 +23,11 @@ final class ReplayedNotifier {
     private final Map<String, Incident> latest = new HashMap<>();
     private final SteppedClock clock;
     private final SlackPreview slack;
+    private final Consumer<? super FoldChange> folds;
+    private Map<String, String> folded = Map.of();
 
-    ReplayedNotifier(Instant start, Consumer<? super SentMessage> messages) {
+    ReplayedNotifier(Instant start, Consumer<? super SentMessage> messages, Consumer<? super FoldChange> folds) {
+        this.folds = folds;
         clock = new SteppedClock(start);
         slack = new SlackPreview(clock, clock, message -> messages.accept(sent(message)));
     }
@@ -44,6 +48,13 @@ final class ReplayedNotifier {
 
     void advanceTo(Instant time) {
         clock.advanceTo(time);
+        Map<String, String> before = folded;
+        folded = slack.folds();
+        Stream.concat(before.keySet().stream(), folded.keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(cluster -> !Objects.equals(before.get(cluster), folded.get(cluster)))
+                .forEach(cluster -> folds.accept(new FoldChange(clock.wall(), cluster, folded.get(cluster))));
     }
 
     void finish() {

@@ -41,7 +41,7 @@ public final class ModelEvaluation {
             }
         };
         agent = new ReplayedAgent(
-                List.of(plan), List.of(), new ReplayedAgent.Listeners(messages, null, null, null), now);
+                List.of(plan), List.of(), new ReplayedAgent.Listeners(messages, null, null, null, fold -> {}), now);
         Optional.ofNullable(resolved).ifPresent(agent::resume);
         cluster.resume(seed, null);
         agent.resume(seed, null, now);

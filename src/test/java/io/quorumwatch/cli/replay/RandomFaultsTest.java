@@ -147,7 +147,7 @@ class RandomFaultsTest {
     private void checkMessages(SimulatedWatch watch) {
         List<WatchPlan> plans = List.of(watch.clusterState().plan());
         StoryPromises promises = new StoryPromises(plans);
-        ReplayedNotifier notifier = new ReplayedNotifier(SimulatedWatch.START, promises::add);
+        ReplayedNotifier notifier = new ReplayedNotifier(SimulatedWatch.START, promises::add, fold -> {});
         notifier.watch(plans);
         for (Incident incident : watch.incidents()) {
             notifier.accept(incident);

@@ -28,7 +28,7 @@ public final class VirtualAgent {
             }
         };
         agent = new ReplayedAgent(
-                List.of(plan), List.of(), new ReplayedAgent.Listeners(messages, null, null, null), start);
+                List.of(plan), List.of(), new ReplayedAgent.Listeners(messages, null, null, null, fold -> {}), start);
     }
 
     public void scraped(

@@ -241,8 +241,9 @@ class VirtualWatch {
                         this::keep,
                         null,
                         change -> advice.put(change.member(), change.advice()),
-                        sent -> messages.add(sent.text()))
-                : new ReplayedAgent.Listeners(this::keep, null, null, null);
+                        sent -> messages.add(sent.text()),
+                        fold -> {})
+                : new ReplayedAgent.Listeners(this::keep, null, null, null, fold -> {});
         return new ReplayedAgent(List.of(cluster.plan()), maintenance, listeners, now);
     }
 

@@ -1,0 +1,112 @@
+package io.quorumwatch.cli.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.Situation;
+import io.quorumwatch.cli.CliHarness;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.Parameters;
+import io.quorumwatch.incident.diagnosis.Procedures;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.TestClusters;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Recordings of several real clusters on three hosts: the etcd kv, its Patroni clusters orders and billing, and the Vault secrets. */
+class StackReplayTest {
+
+    private static final Path STACKS = Path.of("src/test/resources/stacks");
+
+    @Test
+    void aStalledStorePagesForItsDependentsAndDoesNotBlameTheAgentsNetwork() {
+        List<JsonObject> lines = replay("etcd-stall");
+
+        assertThat(ofKind(lines, "message"))
+                .extracting(line -> line.getString("watched"))
+                .containsExactly("kv", "kv", "kv");
+        assertThat(ofKind(lines, "message").get(1).getString("text"))
+                .startsWith("Updated (page): kv may not be serving")
+                .contains("billing and orders depend on kv. No member of billing can reach it.")
+                .doesNotContain("agent's network");
+        assertThat(folded(lines)).containsExactlyInAnyOrder("billing into kv", "orders into kv");
+    }
+
+    @Test
+    void aLostHostIsNamedFirstAndOnePageNamesEachPrimary() {
+        List<JsonObject> lines = replay("host-loss");
+
+        List<JsonObject> messages = ofKind(lines, "message");
+        assertThat(messages.get(0).getString("text"))
+                .contains("The host 10.78.0.1 has fallen silent, with members of billing, kv, orders and secrets.");
+        assertThat(messages)
+                .filteredOn(line -> line.getString("reason").equals("page"))
+                .singleElement()
+                .satisfies(page -> assertThat(page.getString("text"))
+                        .contains("orders is serving again", "may still accept writes: db-1 of billing."));
+        assertThat(messages).extracting(line -> line.getString("watched")).doesNotContain("kv", "secrets");
+        assertThat(messages)
+                .filteredOn(line -> line.getString("reason").equals("resolved"))
+                .hasSize(1);
+        assertThat(folded(lines)).contains("kv into 10.78.0.1", "secrets into 10.78.0.1");
+    }
+
+    /** The store has no incident here, as if another agent of a fleet had seen it serve throughout. */
+    @Test
+    void aDependentThatCannotUseAStoreThatServesIsSentToItsLogAndThenToAnApprovedRestart() throws IOException {
+        Path recording = STACKS.resolve("etcd-restore/orders");
+        ClusterConfig recorded =
+                TestClusters.load(recording.resolve("quorumwatch.yaml")).get(0);
+        Map<String, Object> parameters = new HashMap<>(recorded.parameters().values());
+        parameters.put("dcs", "kv");
+        List<Situation> steps = new ArrayList<>();
+
+        new Replay(List.of(recorded.withParameters(new Parameters(parameters))), Profiles.load(), Replay.Sight.ALL)
+                .play(recording, message -> {
+                    if (message instanceof Incident incident) {
+                        incident.situations().stream()
+                                .filter(each -> each.cause().equals("dcs-unreachable"))
+                                .forEach(steps::add);
+                    }
+                });
+
+        Situation last = steps.get(steps.size() - 1);
+        assertThat(last.firstStep().text())
+                .startsWith("kv is serving, but Patroni still cannot use it. Read the Patroni log");
+        assertThat(last.next())
+                .contains("credentials, certificates", "restart Patroni")
+                .doesNotContain(Procedures.REFUSAL);
+        assertThat(last.restarts()).isNotEmpty();
+    }
+
+    private static List<JsonObject> replay(String stack) {
+        var ended = CliHarness.ofProgram()
+                .run(
+                        "replay",
+                        "--messages",
+                        "--format",
+                        "json",
+                        STACKS.resolve(stack).toString());
+        assertThat(ended.code()).isZero();
+        return ended.outLines().stream().map(JsonObject::new).toList();
+    }
+
+    private static List<JsonObject> ofKind(List<JsonObject> lines, String kind) {
+        return lines.stream()
+                .filter(line -> kind.equals(line.getString("kind")))
+                .toList();
+    }
+
+    private static List<String> folded(List<JsonObject> lines) {
+        return ofKind(lines, "fold").stream()
+                .filter(line -> line.getBoolean("folded"))
+                .map(line -> line.getString("watched") + " into " + line.getString("caused_by"))
+                .toList();
+    }
+}
