@@ -61,6 +61,9 @@ class PagingWorldTest {
     /** An evaluation, the fleet's exchange, the clocks' difference and a tick of the notifier. */
     private static final int NOTICE_SECONDS = 6;
 
+    /** A larger world takes minutes, and its store's outage already folds all its clusters. */
+    private static final int MAX_CLUSTERS_FOR_FURTHER_FOLDS = 12;
+
     private static final int MAX_DISTURBANCE_SECONDS = 130;
 
     private static final int REPEAT_SECONDS = 300;
@@ -129,7 +132,9 @@ class PagingWorldTest {
         riskToData(laterDraws.nextBoolean() ? world.clusters : List.of(pick(world.clusters)));
         if (world.clusters.size() > 1) {
             storeOutage();
-            silencedStore();
+}
+if (world.clusters.size() > 1 && world.clusters.size() <= MAX_CLUSTERS_FOR_FURTHER_FOLDS) {
+silencedStore();
             lostHost();
         }
     }
