@@ -17,7 +17,7 @@ class RecordingIndexTest {
     private static final Path RESOURCES = RecordingIndex.DIRECTORY.getParent();
 
     /** These show that the formats of earlier releases still open. */
-    private static final String COMPATIBILITY_FIXTURE = "(released|stored|interop)/.*";
+    private static final String NOT_INDEXED = "(released|stored|interop|stacks)/.*";
 
     @Test
     void theIndexListsEveryRecordingOnceAndInOrder() throws IOException {
@@ -25,7 +25,7 @@ class RecordingIndexTest {
                 .as("the table in recordings/README.md")
                 .map(entry -> "recordings/" + entry.name())
                 .containsExactlyElementsOf(recordings()
-                        .filter(path -> !path.matches(COMPATIBILITY_FIXTURE))
+                        .filter(path -> !path.matches(NOT_INDEXED))
                         .toList());
     }
 

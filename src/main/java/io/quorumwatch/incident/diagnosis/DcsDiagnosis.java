@@ -23,7 +23,7 @@ public record DcsDiagnosis(DcsHealth health) implements Diagnosis {
 
     /**
      * Applies what a store and its dependents show about each other. The agent's network is no suspect if a dependent cannot reach the
-     * store either, and the step for a lost store gets the detail {@code store_serving} once that store has served for long enough.
+     * store either, and the step for a lost store becomes the variant {@code store-serving} once that store has served for long enough.
      */
     public static void weigh(List<Hypothesis> hypotheses, List<IncidentFact> facts, CaseFile file) {
         if (IncidentFact.find(facts, IncidentFact.Kind.DEPENDENTS_CUT_OFF) != null) {
@@ -34,6 +34,10 @@ public record DcsDiagnosis(DcsHealth health) implements Diagnosis {
         }
     }
 
+    private static Step withServingStore(Step step) {
+        return new Step(step.remedy() + ".store-serving", step.member(), step.details());
+    }
+
     private static Hypothesis withServingStore(Hypothesis lost) {
         return new Hypothesis(
                 lost.cause(),
@@ -41,7 +45,7 @@ public record DcsDiagnosis(DcsHealth health) implements Diagnosis {
                 lost.required(),
                 lost.supporting(),
                 lost.excluding(),
-                () -> lost.next().get().with("store_serving", "true"),
+                () -> withServingStore(lost.next().get()),
                 lost.reach(),
                 lost.proof());
     }

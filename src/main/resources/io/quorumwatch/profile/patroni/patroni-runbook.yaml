@@ -157,24 +157,12 @@ causes:
     when: [dcs-unreachable]
     explains: [postgres-stopped, replica-not-streaming, crash-loop, quorum-lost, quorum-margin, leadership, progress]
     remedy:
-      - if: [detail.store_serving]
-        brief: >-
-          {parameter.dcs} is serving, but Patroni still cannot use it. Read the Patroni log of {member} on {host}, and check its credentials,
-          certificates and network path to {parameter.dcs}.
-        check: >-
-          {parameter.dcs} is serving, but {member} still cannot use it. Read its Patroni log on {host}, and check its credentials, certificates
-          and network path to {parameter.dcs}.
-        step: >-
-          If those are right, as after a restore of the DCS, restart Patroni on {member} once `quorumwatch safe-to-restart {cluster} {member}`
-          approves. Do not promote a node with pg_ctl, because that can give two primaries.
-        action: {inspect: [log, configuration, certificates, network]}
-        then: {restart: member}
-      - brief: Check Patroni's DCS ({parameter.dcs}), such as etcd, and the nodes' network path to it. Do not stop or promote any node.
-        step: >-
-          Check the DCS ({parameter.dcs}) and the network path to it from {host}; for etcd, run `etcdctl endpoint health`. Patroni recovers by itself when the DCS
-          is back. Stop no node until then: in failsafe mode, the primary accepts writes only while it reaches every other node. Do not promote
-          a node with pg_ctl, because that can give two primaries.
-        action: {inspect: [dcs, network]}
+      brief: Check Patroni's DCS ({parameter.dcs}), such as etcd, and the nodes' network path to it. Do not stop or promote any node.
+      step: >-
+        Check the DCS ({parameter.dcs}) and the network path to it from {host}; for etcd, run `etcdctl endpoint health`. Patroni recovers by itself when the DCS
+        is back. Stop no node until then: in failsafe mode, the primary accepts writes only while it reaches every other node. Do not promote
+        a node with pg_ctl, because that can give two primaries.
+      action: {inspect: [dcs, network]}
   postgres-stopped:
     summary: Patroni reports PostgreSQL as stopped, stopping or starting.
     when: [postgres-stopped]
@@ -356,6 +344,18 @@ remedies:
     action: {stop: member}
   member-frozen.unconfirmed: *frozen
   member-frozen.unreachable: *frozen
+  dcs-unreachable.store-serving:
+    brief: >-
+      {parameter.dcs} is serving, but Patroni still cannot use it. Read the Patroni log of {member} on {host}, and check its credentials,
+      certificates and network path to {parameter.dcs}.
+    check: >-
+      {parameter.dcs} is serving, but {member} still cannot use it. Read its Patroni log on {host}, and check its credentials, certificates
+      and network path to {parameter.dcs}.
+    step: >-
+      If those are right, as after a restore of the DCS, restart Patroni on {member} once `quorumwatch safe-to-restart {cluster} {member}`
+      approves. Do not promote a node with pg_ctl, because that can give two primaries.
+    action: {inspect: [log, configuration, certificates, network]}
+    then: {restart: member}
   wrong-url:
     step: Set the URL of {member} (now {url}) to Patroni's REST API, which listens on `restapi.listen` (usually port 8008).
     action: {repair: agent}

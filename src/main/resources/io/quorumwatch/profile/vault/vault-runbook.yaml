@@ -72,23 +72,11 @@ causes:
     explains: [member-down, watcher-blind, client-check-failing, connectivity, leadership, progress]
     before: watcher-cut-off
     remedy:
-      - if: [detail.store_serving]
-        brief: >-
-          {parameter.storage} is serving, but Vault still cannot use it. Read the log of {member} on {host}, and check the token, certificates
-          and address in its `storage` stanza.
-        check: >-
-          {parameter.storage} is serving, but {member} still cannot use it. Read its log on {host}, and check the token, certificates and
-          address in its `storage` stanza.
-        step: >-
-          A change of that stanza needs a restart, after which the node is sealed. Have the unseal keys ready, and restart {member} once
-          `quorumwatch safe-to-restart {cluster} {member}` approves.
-        action: {inspect: [log, configuration, certificates]}
-        then: {restart: member}
-      - brief: >-
-          Check Vault's storage backend, such as Consul, and the network path to it. Do not restart Vault, because it would come back sealed.
-        check: Check the backend in the `storage` stanza of {member}, such as Consul, and the network path to it from {host}.
-        step: Vault recovers by itself when it is back. Do not restart Vault, because it would come back sealed.
-        action: {inspect: [storage, network]}
+      brief: >-
+        Check Vault's storage backend, such as Consul, and the network path to it. Do not restart Vault, because it would come back sealed.
+      check: Check the backend in the `storage` stanza of {member}, such as Consul, and the network path to it from {host}.
+      step: Vault recovers by itself when it is back. Do not restart Vault, because it would come back sealed.
+      action: {inspect: [storage, network]}
   # It cannot tell a hung disk from a hung plugin.
   requests-stuck: {summary: "Requests pile up on a node, and nothing is committed.", likelihood: likely}
   disk-stalled: &disk {explains: [requests-stuck]}
@@ -109,6 +97,18 @@ causes:
       then: {repair: configuration}
 
 remedies:
+  storage-failing.store-serving:
+    brief: >-
+      {parameter.storage} is serving, but Vault still cannot use it. Read the log of {member} on {host}, and check the token, certificates
+      and address in its `storage` stanza.
+    check: >-
+      {parameter.storage} is serving, but {member} still cannot use it. Read its log on {host}, and check the token, certificates and
+      address in its `storage` stanza.
+    step: >-
+      A change of that stanza needs a restart, after which the node is sealed. Have the unseal keys ready, and restart {member} once
+      `quorumwatch safe-to-restart {cluster} {member}` approves.
+    action: {inspect: [log, configuration, certificates]}
+    then: {restart: member}
   split-brain.stopped:
     - if: [healthy-majority]
       brief: Copy the data of {member}, and do not start it as it is. The full procedure then rejoins it, and loses the writes that only it has.

@@ -173,8 +173,8 @@ class PatroniDcsTest {
     private static String step(String key, String parameters) throws InvalidConfigException {
         ClusterConfig cluster = cluster(parameters);
         WatchPlan plan = Profiles.load().profile(cluster).plan(cluster);
-        String template = Runbook.of(plan.catalogue()).remedies().get(key).stream()
- .filter(remedy -> !remedy.requires().contains("detail.store_serving")).findFirst().orElseThrow().template();
+        String template =
+                Runbook.of(plan.catalogue()).remedies().get(key).get(0).template();
         return new StepTemplate(plan, null, null, Map.of()).render(key, template);
     }
 
