@@ -24,9 +24,8 @@ class RecordingIndexTest {
         assertThat(RecordingIndex.entries())
                 .as("the table in recordings/README.md")
                 .map(entry -> "recordings/" + entry.name())
-                .containsExactlyElementsOf(recordings()
-                        .filter(path -> !path.matches(NOT_INDEXED))
-                        .toList());
+                .containsExactlyElementsOf(
+                        recordings().filter(path -> !path.matches(NOT_INDEXED)).toList());
     }
 
     @Test

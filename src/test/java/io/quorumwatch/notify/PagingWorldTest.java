@@ -132,9 +132,9 @@ class PagingWorldTest {
         riskToData(laterDraws.nextBoolean() ? world.clusters : List.of(pick(world.clusters)));
         if (world.clusters.size() > 1) {
             storeOutage();
-}
-if (world.clusters.size() > 1 && world.clusters.size() <= MAX_CLUSTERS_FOR_FURTHER_FOLDS) {
-silencedStore();
+        }
+        if (world.clusters.size() > 1 && world.clusters.size() <= MAX_CLUSTERS_FOR_FURTHER_FOLDS) {
+            silencedStore();
             lostHost();
         }
     }

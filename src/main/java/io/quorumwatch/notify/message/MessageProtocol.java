@@ -106,7 +106,7 @@ final class MessageProtocol extends SequentialProtocol {
         return delivery.isFolded()
                 && receiver.role().isChatOrMail()
                 && host != null
- && delivery.alert().news().current().contains(Statement.FOLDED.key(host.host()))
+                && delivery.alert().news().current().contains(Statement.FOLDED.key(host.host()))
                 && delivery.alert().content().openedAt().isAfter(host.since().minus(LostHost.TOGETHER));
     }
 
