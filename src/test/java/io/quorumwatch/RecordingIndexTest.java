@@ -16,7 +16,7 @@ class RecordingIndexTest {
 
     private static final Path RESOURCES = RecordingIndex.DIRECTORY.getParent();
 
-    /** These show that the formats of earlier releases still open. */
+    /** These show that the formats of earlier releases still open, or have several clusters. */
     private static final String NOT_INDEXED = "(released|stored|interop|stacks)/.*";
 
     @Test
