@@ -542,6 +542,10 @@
           <excludedGroups>${test.excluded-tags}</excludedGroups>
           <runOrder>alphabetical</runOrder>
           <argLine>${unit.options}</argLine>
+          <environmentVariables>
+            <!-- An agent without a journal-directory must not write to the developer's home. -->
+            <XDG_STATE_HOME>${project.build.directory}/xdg-state</XDG_STATE_HOME>
+          </environmentVariables>
           <systemPropertyVariables>
             <java.io.tmpdir>${project.build.directory}/tmp</java.io.tmpdir>
           </systemPropertyVariables>
@@ -562,6 +566,10 @@
           <runOrder>alphabetical</runOrder>
           <forkCount>${it.forks}</forkCount>
           <argLine>${test.options} -Dquorumwatch.offline=${settings.offline}</argLine>
+          <environmentVariables>
+            <!-- An agent without a journal-directory must not write to the developer's home. -->
+            <XDG_STATE_HOME>${project.build.directory}/xdg-state</XDG_STATE_HOME>
+          </environmentVariables>
           <systemPropertyVariables>
             <!-- The test processes verify the same classes. Doing so again costs each started agent half a second. -->
             <quorumwatch.java-options>-XX:TieredStopAtLevel=1 ${short.agent.options} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dquorumwatch.skip-warm-up=true</quorumwatch.java-options>

@@ -14,7 +14,8 @@ agent:
   # e.g. id: watcher-1
 
   # Persists conditions, incidents and log positions across restarts. "none" disables persistence. Requires a restart.
-  #journal-directory: var/journal
+  # Default: a directory for this file, which "quorumwatch check" prints.
+  # e.g. journal-directory: /srv/quorumwatch
 
   # Members beyond this total are not monitored, and the agent reports that.
   #max-members: 20000
@@ -52,7 +53,7 @@ notify:
   # To keep a URL out of this file, write {url-file: FILE}. Every receiver also takes basic-auth, bearer-token-file, tls, headers
   # and proxy-url. Try them with: quorumwatch notify test --config FILE
   #alertmanagers: []
-  # e.g. alertmanagers: [{url: "http://127.0.0.1:9093", absence-grace: 3m}]
+  # e.g. alertmanagers: ["http://127.0.0.1:9093"]
 
   # Each webhook receives a JSON POST when an incident opens, changes or resolves. url-file can replace url.
   # With secret-file, the X-Quorumwatch-Signature header contains "sha256=" and the HMAC-SHA256 of the body.
@@ -74,8 +75,8 @@ notify:
   # Labels for every notification. They are part of the dedup_key, so installations that share a receiver stay apart.
   # e.g. labels: {site: eu-1}
 
-  # The values of the severity label for Alertmanager, also in the output of "quorumwatch generate". Default: the severity's name.
-  # e.g. severity-labels: {page: critical}
+  # The values of the severity label for Alertmanager, also in the output of "quorumwatch generate". Default: {page: critical}.
+  # e.g. severity-labels: {page: page}
 
   # A dead man's switch: this URL is called only while scraping, evaluation and delivery work.
   # e.g. heartbeat: {url: "https://switch.example.org/ping/KEY", interval: 1m, method: POST}

@@ -8,7 +8,7 @@ http:
 
 # Use an Alertmanager that does not depend on this control plane. It deduplicates the sidecars' alerts.
 notify:
-  alertmanagers: [{url: "http://192.0.2.9:9093", absence-grace: 3m}]
+  alertmanagers: ["http://192.0.2.9:9093"]
 
 clusters:
   - name: control-plane

@@ -141,8 +141,9 @@ prometheusRule:
   # Output of "quorumwatch generate rules --config FILE", with --set-file. Default: the rules for the configured profiles,
   # whose warnings do not wait for an absence-grace.
   rules: ""
-  # Default rules with one alert for all conditions but the outage, for an agent that notifies Alertmanager itself.
-  compact: false
+  # Whether the default rules are the compact ones, which fire only while no agent delivers its alerts to Alertmanager.
+  # Default: true if config has notify.alertmanagers.
+  compact: null
   # Built-in profiles that only other releases watch, because the rules cover every agent that Prometheus scrapes.
   extraProfiles: []
 

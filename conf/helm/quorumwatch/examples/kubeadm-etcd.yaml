@@ -1,4 +1,4 @@
-# Watches kubeadm's etcd on its client port, without changing its pods. Install it in kube-system, and replace the addresses.
+# Watches kubeadm's etcd on its client port, without changing its pods. Install it in kube-system, and replace the addresses and the node.
 
 # A client certificate that etcd's CA has signed; see src/docs/systems/etcd-distributions.md.
 secrets: [etcd-client]
@@ -6,7 +6,7 @@ secrets: [etcd-client]
 config:
   # Use an Alertmanager that does not depend on this control plane, by an address that needs no cluster DNS.
   notify:
-    alertmanagers: [{url: "http://192.0.2.9:9093", absence-grace: 3m}]
+    alertmanagers: ["http://192.0.2.9:9093"]
   clusters:
     - name: control-plane
       profile: etcd
@@ -19,11 +19,12 @@ config:
         - {name: cp-2, metrics: "https://192.0.2.12:2379"}
         - {name: cp-3, metrics: "https://192.0.2.13:2379"}
 
-# Firewalls often open port 2379 only between control plane nodes. If pods can reach it, remove the next three values.
+# Firewalls often open port 2379 only between control plane nodes. If pods can reach it, remove hostNetwork and choose another node.
 hostNetwork: true
-nodeSelector: {node-role.kubernetes.io/control-plane: ""}
+# The state is on one node, so the agent must stay there. It is down while that node is drained.
+nodeSelector: {kubernetes.io/hostname: cp-1}
 tolerations:
   - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
 
-# kubeadm installs no storage class. On each control plane node, first run: install -d -o 65534 -m 700 /var/lib/quorumwatch
+# kubeadm installs no storage class. On that node, first run: install -d -o 65534 -m 700 /var/lib/quorumwatch
 persistence: {enabled: false, hostPath: /var/lib/quorumwatch}

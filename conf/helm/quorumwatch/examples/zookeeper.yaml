@@ -6,9 +6,9 @@ config:
   notify:
     # One URL for each replica: POD.alertmanager-operated. kube-prometheus runs three, and its NetworkPolicy must admit the agent.
     alertmanagers:
-      - {url: "http://alertmanager-main-0.alertmanager-operated:9093", absence-grace: 3m}
-      - {url: "http://alertmanager-main-1.alertmanager-operated:9093", absence-grace: 3m}
-      - {url: "http://alertmanager-main-2.alertmanager-operated:9093", absence-grace: 3m}
+      - http://alertmanager-main-0.alertmanager-operated:9093
+      - http://alertmanager-main-1.alertmanager-operated:9093
+      - http://alertmanager-main-2.alertmanager-operated:9093
   clusters:
     - name: coordination
       profile: zookeeper

@@ -32,7 +32,7 @@ Removes the alerts that no configured profile can raise. In doubt an alert stays
 {{- $configured := get $notify "severity-labels" | default (get $notify "severity_labels") | default dict -}}
 {{- $values := dict -}}
 {{- $branches := list -}}
-{{- range $severity, $value := pick $configured "info" "warning" "page" "critical" -}}
+{{- range $severity, $value := merge (pick $configured "info" "warning" "page" "critical") (dict "page" "critical") -}}
   {{- if not (regexMatch `^[\w-]+$` (toString $value)) -}}
     {{- fail (printf "with prometheusRule, config.notify.severity-labels.%s takes only letters, digits, _ and -" $severity) -}}
   {{- else if ne $severity (toString $value) -}}

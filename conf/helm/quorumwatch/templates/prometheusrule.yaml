@@ -1,5 +1,9 @@
 {{- if .Values.prometheusRule.enabled }}
-{{- $file := .Values.prometheusRule.compact | default false | ternary "files/compact-rules.yaml" "files/rules.yaml" }}
+{{- $compact := .Values.prometheusRule.compact }}
+{{- if not (kindIs "bool" $compact) }}
+{{- $compact = not (empty ((include "quorumwatch.userConfig" . | fromYaml).notify | default dict).alertmanagers) }}
+{{- end }}
+{{- $file := $compact | ternary "files/compact-rules.yaml" "files/rules.yaml" }}
 {{- $rules := .Values.prometheusRule.rules | default (.Files.Get $file) | fromYaml }}
 {{- if not $rules.groups }}{{ fail "prometheusRule.rules must be the output of quorumwatch generate rules" }}{{ end }}
 {{- if not .Values.prometheusRule.rules }}

@@ -35,7 +35,7 @@ final class HostMapperStory {
               labels: {site: Zürich}
               slack: [{url: "%2$s/slack"}]
               webhooks: [{url: "%2$s/webhook"}]
-              alertmanagers: [{url: "%2$s"}]
+              alertmanagers: [{url: "%2$s", absence-grace: 0s}]
               pagerduty: [{url: "%2$s/pagerduty", routing-key: "%3$s"}]
             """;
 

@@ -1,5 +1,6 @@
 package io.quorumwatch.cli;
 
+import java.util.Objects;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.ConfigFileOption;
 import io.quorumwatch.cli.console.Console;
@@ -92,12 +93,13 @@ final class GenerateCommand extends CommandGroup {
 
         @Option(
                 names = "--compact",
-                description =
-                        "One rule for all conditions but the outage, for an agent that notifies Alertmanager itself")
-        private boolean compact;
+                negatable = true,
+                description = "Few rules, which fire only while no agent delivers its alerts to Alertmanager;"
+                        + " default if the configuration has one")
+        private @Nullable Boolean compact;
 
         private Scope apply(Scope scope) {
-            return compact ? scope.compact() : scope;
+            return Objects.requireNonNullElse(compact, scope.notifiesAlertmanager()) ? scope.compact() : scope;
         }
     }
 
@@ -127,7 +129,7 @@ final class GenerateCommand extends CommandGroup {
         }
     }
 
-    @Command(description = "Prometheus alerting rules: one per condition, plus alerts on the agent itself.")
+    @Command(description = "Prometheus alerting rules for the conditions and for the agent itself.")
     int rules(@Mixin Source source, @Mixin Destination to, @Mixin Runbook runbook, @Mixin Compact compact)
             throws InvalidConfigException {
         return to.writeDocument(AlertRules.yaml(compact.apply(source.scope(console)), runbook.url), console);
@@ -149,7 +151,7 @@ final class GenerateCommand extends CommandGroup {
         return to.writeDocument(AlertTests.yaml(compact.apply(source.scope(console)), runbook.url, rules), console);
     }
 
-    @Command(description = "Alertmanager inhibition rules that suppress duplicate notifications.")
+    @Command(description = "Alertmanager inhibition rules, which only the rules without --compact need.")
     int inhibitions(@Mixin Source source, @Mixin Destination to) throws InvalidConfigException {
         return to.writeDocument(Inhibitions.yaml(source.scope(console)), console);
     }

@@ -1,5 +1,8 @@
 package io.quorumwatch.cli;
 
+import io.quorumwatch.cli.console.ConfigFileOption;
+import io.quorumwatch.config.DefaultJournal;
+import org.jspecify.annotations.Nullable;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.Counted;
@@ -40,10 +43,10 @@ final class JournalCommand extends CommandGroup {
             @Parameters(
                             arity = "0..1",
                             paramLabel = "DIR",
-                            description = "The agent's journal-directory; default: var/journal",
-                            defaultValue = "var/journal")
-                    Path directory,
+                            description = "The agent's journal-directory; default: that of ./quorumwatch.yaml if it sets none")
+                    @Nullable Path given,
             @Mixin OutputFormat format) {
+        Path directory = given == null ? DefaultJournal.of(ConfigFileOption.DEFAULT) : given;
         Result result;
         try {
             result = Files.isDirectory(directory) ? JournalVerifier.verify(directory) : new Result(0, 0, null, false);

@@ -1,5 +1,6 @@
 package io.quorumwatch.cli;
 
+import io.quorumwatch.notify.Integration.TestReply;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.cli.agent.CommandVertx;
@@ -115,7 +116,7 @@ final class NotifyCommand extends CommandGroup {
     private void printText(Result result) {
         String success = result.confirms() ? "ok" : "accepted; check that it arrived, because delivery can still fail";
         String outcome = result.error() == null
-                ? success + describe(result.clockOffset())
+                ? success + describeRoute(result.reply()) + describe(result.reply().clockOffset())
                 : "failed: " + TerminalText.escape(result.error());
         console.out().printf("%-12s  %s  %s%n", result.kind().key(), result.receiver(), outcome);
     }
@@ -138,6 +139,14 @@ final class NotifyCommand extends CommandGroup {
         }
     }
 
+    private static String describeRoute(TestReply reply) {
+        if (reply.routedTo().isEmpty()) {
+            return "";
+        }
+        return ", routed to " + TerminalText.escape(String.join(", ", reply.routedTo()))
+                + (reply.muted() ? " (silenced or inhibited)" : "");
+    }
+
     private static String describe(Duration clockOffset) {
         if (clockOffset.isZero()) {
             return "";
@@ -155,8 +164,12 @@ final class NotifyCommand extends CommandGroup {
         if (result.error() != null) {
             json.put("error", result.error());
         }
-        if (!result.clockOffset().isZero()) {
-            json.put("clock_offset_seconds", result.clockOffset().toSeconds());
+        TestReply reply = result.reply();
+        if (!reply.routedTo().isEmpty()) {
+            json.put("routed_to", reply.routedTo()).put("muted", reply.muted());
+        }
+        if (!reply.clockOffset().isZero()) {
+            json.put("clock_offset_seconds", reply.clockOffset().toSeconds());
         }
         new JsonLines(console.out()).write(json);
     }

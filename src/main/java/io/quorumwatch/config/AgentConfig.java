@@ -32,13 +32,6 @@ public record AgentConfig(
         @Nullable GuardConfig guard) {
 
     /**
-     * Where the journal is when nothing is said.
-     *
-     * @hidden
-     */
-    public static final Path USUAL_JOURNAL = Path.of("var", "journal");
-
-    /**
      * Internal.
      *
      * @hidden
@@ -255,6 +248,11 @@ public record AgentConfig(
 
         public NotifySettings withHeartbeat(@Nullable HeartbeatConfig changed) {
             return new NotifySettings(alertmanagers, webhooks, receivers, runbookUrl, changed, labels);
+        }
+
+        /** Whether any receiver is an Alertmanager. */
+        public boolean hasAlertmanager() {
+            return receivers.stream().anyMatch(each -> each.kind() == ReceiverConfig.Kind.ALERTMANAGER);
         }
 
         public NotifySettings withLabels(AlertLabels changed) {

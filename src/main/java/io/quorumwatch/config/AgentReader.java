@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import java.util.Optional;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
@@ -62,7 +63,7 @@ final class AgentReader {
                         guard);
     }
 
-    private static AgentSettings agent(Section section) {
+    private AgentSettings agent(Section section) {
         Setting id = section.find("id");
         Setting journal = section.find("journal-directory");
         Setting limit = section.find("max-members");
@@ -71,9 +72,21 @@ final class AgentReader {
         String name = id == null ? HostName.find() : Names.one(id);
         return new AgentSettings(
                 name == null ? "" : name,
-                journal == null ? AgentConfig.USUAL_JOURNAL : journal(journal),
+                journal == null ? defaultJournal(section) : journal(journal),
                 maxMembers == null ? AgentSettings.DEFAULT_MAX_MEMBERS : maxMembers.intValue(),
                 AllowedHosts.NONE);
+    }
+
+    private Path defaultJournal(Section agent) {
+        Optional<Path> found = DefaultJournal.find(files.file(), agent.environment(), Path.of(""));
+        // A check of the syntax does not run as the agent's user.
+        if (found.isEmpty() && files.readsSecrets()) {
+            agent.warn(
+                    "journal-directory",
+                    "not set, and this user has no writable home directory, so the state follows the working directory",
+                    "an absolute path");
+        }
+        return found.orElse(DefaultJournal.IN_WORKING_DIRECTORY.toAbsolutePath());
     }
 
     /** The journal is the agent's own state and no part of the configuration: it starts from the working directory. */

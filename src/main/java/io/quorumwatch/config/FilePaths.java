@@ -19,6 +19,7 @@ final class FilePaths {
 
     private static final long LARGEST = 1024 * 1024;
 
+    private final Path file;
     private final Path directory;
 
     private final Consumer<Path> beforeRead;
@@ -30,10 +31,16 @@ final class FilePaths {
     }
 
     FilePaths(Path file, Consumer<Path> beforeRead, boolean readsSecrets) {
+        this.file = file;
         this.readsSecrets = readsSecrets;
         Path parent = file.getParent();
         this.directory = parent == null ? Path.of("") : parent;
         this.beforeRead = beforeRead;
+    }
+
+    /** The configuration file itself. */
+    Path file() {
+        return file;
     }
 
     Path directory() {

@@ -48,15 +48,15 @@ final class LabelsReader {
 
     private static Map<String, String> severities(Section notify) {
         Setting setting = notify.find("severity-labels");
+        Map<String, String> values = new TreeMap<>(AlertLabels.DEFAULT.severities());
         if (setting == null) {
-            return Map.of();
+            return values;
         }
         Section section = setting.section("{page: critical}");
-        Map<String, String> values = new TreeMap<>();
         for (String severity : NotifyReader.SEVERITIES) {
             Setting label = section.find(severity);
             String value = label == null ? null : label.text(SEVERITY_ALLOWED);
-            if (label == null || value == null || value.equals(severity)) {
+            if (label == null || value == null) {
                 continue;
             }
             if (SEVERITY_VALUE.matcher(value).matches()) {
@@ -66,6 +66,7 @@ final class LabelsReader {
             }
         }
         section.close();
+        values.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));
         return values;
     }
 

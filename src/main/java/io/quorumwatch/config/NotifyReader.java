@@ -134,7 +134,11 @@ final class NotifyReader {
 
     private static @Nullable ReceiverConfig fromString(Kind kind, Setting item) {
         if (kind != Kind.PAGERDUTY) {
-            return receiver(kind, EndpointSetting.ofUrl(item, defaultPath(kind)), null, null, ReceiverMatch.ALL, false);
+            ReceiverConfig receiver =
+                    receiver(kind, EndpointSetting.ofUrl(item, defaultPath(kind)), null, null, ReceiverMatch.ALL, false);
+            return receiver != null && kind == Kind.ALERTMANAGER
+                    ? receiver.withTiming(ReceiverConfig.DEFAULT_ABSENCE_GRACE, null)
+                    : receiver;
         }
         String key = SecretSetting.text(item);
         if (key != null && !RoutingKey.isIntegrationKey(key)) {
@@ -197,10 +201,10 @@ final class NotifyReader {
         return receiver -> timing.apply(receiver.withTemplate(template));
     }
 
-    /** Alertmanager has no grace unless it is set, and repeats its pages by itself. */
+    /** Alertmanager repeats its pages by itself. */
     private static UnaryOperator<ReceiverConfig> absenceGrace(Section keys) {
         Duration grace = keys.duration("absence-grace", Duration.ZERO);
-        return receiver -> grace == null ? receiver : receiver.withTiming(grace, null);
+        return receiver -> receiver.withTiming(Objects.requireNonNullElse(grace, ReceiverConfig.DEFAULT_ABSENCE_GRACE), null);
     }
 
     /** Reads the settings of a receiver that people read. */

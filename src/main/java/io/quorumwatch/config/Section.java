@@ -104,6 +104,11 @@ final class Section {
         missing.put(key, allowed);
     }
 
+    /** Reports that leaving the key out has an effect that the user may not expect. */
+    void warn(String key, String found, String allowed) {
+        problems.warn(line, path(key), found, allowed);
+    }
+
     /** The keys below the key; an absent key has none. */
     Section section(String key) {
         Setting setting = find(key);

@@ -1,5 +1,6 @@
 package io.quorumwatch.fleet;
 
+import io.quorumwatch.config.alerting.AlertLabels;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
@@ -76,9 +77,14 @@ public record SharedConfig(Map<String, String> settings, Map<String, ClusterSpec
                         + (each.email() == null ? "" : each.email().recipient()));
         // The namespace is left out, because released agents ignore it.
         Stream<?> labels = Stream.concat(
-                settings.labels().installation().entrySet().stream(),
-                settings.labels().severities().entrySet().stream());
+                settings.labels().installation().entrySet().stream(), severities(settings).entrySet().stream());
         return digest(Stream.concat(receivers, labels));
+    }
+
+    /** Released agents have another default, which makes a difference only to Alertmanager. */
+    private static Map<String, String> severities(AgentConfig.NotifySettings settings) {
+        Map<String, String> severities = settings.labels().severities();
+        return settings.hasAlertmanager() || !severities.equals(AlertLabels.DEFAULT.severities()) ? severities : Map.of();
     }
 
     private static String fingerprint(ClusterConfig cluster) {

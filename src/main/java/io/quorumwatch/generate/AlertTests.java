@@ -1,5 +1,6 @@
 package io.quorumwatch.generate;
 
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.alerting.AlertLabels;
 import java.time.Duration;
@@ -63,6 +64,15 @@ public final class AlertTests {
                     .map(each -> each.withSeverity(Severity.PAGE))
                     .toList();
         }
+        if (scope.isCompact()) {
+            ConditionAlert ofCluster = alerts.stream()
+                    .filter(each -> each.condition().equals(Condition.CLUSTER_NOT_READY.key()))
+                    .findFirst()
+                    .orElse(alerts.get(0));
+            for (Course course : List.of(standsInForTheAgent(ofCluster), staysQuietDuringARestart(ofCluster))) {
+                tests.add(test(List.of(course), runbook, scope.labels()));
+            }
+        }
         batches(alerts).forEach(batch -> tests.add(test(batch, runbook, scope.labels())));
         courses(alerts).forEach(course -> tests.add(test(List.of(course), runbook, scope.labels())));
         return YamlFile.of(
@@ -115,6 +125,35 @@ public final class AlertTests {
                 Map.of(firing(condition, condition.cluster(), AGENT), "1x" + (minutes + 2)),
                 List.of((minutes - 1) + "m"),
                 List.of((minutes + 1) + "m"));
+    }
+
+    private static Course standsInForTheAgent(ConditionAlert condition) {
+        return course(
+                condition,
+                "an alert fires only while no agent delivers it to Alertmanager",
+                Map.of(
+                        firing(condition, condition.cluster(), AGENT),
+                        "1x4",
+                        delivering(condition, AGENT),
+                        "1 0 0 0 1",
+                        delivering(condition, OTHER_AGENT),
+                        "0 1 0 stale"),
+                List.of("0m", "1m", "4m"),
+                List.of("2m", "3m"));
+    }
+
+    private static Course staysQuietDuringARestart(ConditionAlert condition) {
+        return course(
+                condition,
+                "a delivered alert does not fire while its agent restarts",
+                Map.of(firing(condition, condition.cluster(), AGENT), "1 stale", delivering(condition, AGENT), "1 stale"),
+                List.of("0m", "1m", "2m", "3m", "4m"),
+                List.of());
+    }
+
+    private static String delivering(ConditionAlert condition, String agent) {
+        return "quorumwatch_alertmanager_delivering{audience=\"" + condition.alert().labels().get("audience") + "\", " + agent
+                + ", watched=\"" + condition.cluster() + "\"}";
     }
 
     private static Course outlivesARestart(ConditionAlert condition) {

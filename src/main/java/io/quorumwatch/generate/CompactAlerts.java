@@ -1,9 +1,6 @@
 package io.quorumwatch.generate;
 
-import io.quorumwatch.bus.Audience;
-import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.notify.AlertText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +11,7 @@ import java.util.stream.Collectors;
 
 /**
  * One rule in place of those for the single conditions, for an agent that notifies Alertmanager itself. The outage keeps its own rule,
- * because it is routed and inhibited differently.
+ * because it is routed differently. Both fire only for {@link UndeliveredConditions}.
  */
 final class CompactAlerts {
 
@@ -31,12 +28,22 @@ final class CompactAlerts {
         List<ConditionAlert> singles = ConditionAlert.all(scope);
         singles.stream()
                 .filter(each -> each.condition().equals(OUTAGE))
-                .forEach(each -> rules.addAll(each.alert().splitAtWarnings(scope.warningHold())));
-        SortedMap<String, String> labels = new TreeMap<>(Map.of("audience", audienceTemplate(scope)));
+                .forEach(each -> rules.addAll(ifUndelivered(each.alert()).splitAtWarnings(scope.warningHold())));
+        SortedMap<String, String> labels = new TreeMap<>();
         putWhereSet(labels, ConditionAlert.OUTAGE, "true", singles);
         putWhereSet(labels, ConditionAlert.DATA_RISK, CONDITION_LABEL, singles);
         rules.addAll(anyCondition(scope, labels).splitAtWarnings(scope.warningHold()));
         return rules;
+    }
+
+    private static Alert ifUndelivered(Alert single) {
+        return new Alert(
+                single.key(),
+                single.expression().replace(RecordingRule.ALERTING.metric(), UndeliveredConditions.METRIC),
+                single.hold(),
+                single.labels(),
+                single.summary(),
+                single.description());
     }
 
     /** Gives the label to the conditions whose single rules have it. Prometheus drops it from the others, where its value is empty. */
@@ -67,47 +74,11 @@ final class CompactAlerts {
         String step = scope.externalUrl() + "/runbook/" + ConditionAlert.CLUSTER_LABEL + "#" + CONDITION_LABEL;
         return new Alert(
                 KEY,
-                RecordingRule.ALERTING.metric() + "{condition!=\"" + OUTAGE + "\"}",
+                UndeliveredConditions.METRIC + "{condition!=\"" + OUTAGE + "\"}",
                 Duration.ZERO,
                 labels,
                 ConditionAlert.CLUSTER_LABEL + ": " + CONDITION_LABEL + ConditionAlert.SUBJECTS,
-                "The agent's " + AlertText.ALERT_NAME
-                        + " alert has the cause, unless it could not be sent. The next step is in the agent's runbook: "
+                "The next step is in the agent's runbook: "
                         + step);
-    }
-
-    /** The series have no audience, so the rule derives it from the condition and, where clusters differ, from the cluster. */
-    private static String audienceTemplate(Scope scope) {
-        Map<Audience, List<String>> exceptions = new TreeMap<>();
-        Map<Audience, List<String>> usual = new TreeMap<>();
-        Map<String, List<RuleSet>> conditions = scope.byCondition();
-        Condition.keys().forEach(key -> conditions.putIfAbsent(key, List.of()));
-        conditions.forEach((key, users) -> {
-            Audience first = users.isEmpty()
-                    ? Catalogue.DEFAULT.require(key).audience()
-                    : users.get(0).spec(key).audience();
-            usual.computeIfAbsent(first, absent -> new ArrayList<>()).add(key);
-            for (RuleSet rules : scope.isConfigured() ? users : List.<RuleSet>of()) {
-                Audience own = rules.spec(key).audience();
-                if (own != first) {
-                    rules.names()
-                            .forEach(name -> exceptions
-                                    .computeIfAbsent(own, absent -> new ArrayList<>())
-                                    .add(name + "/" + key));
-                }
-            }
-        });
-        usual.remove(Audience.ON_CALL);
-        String branches = branches(exceptions, "(printf \"%s/%s\" $labels.watched $labels.condition)")
-                + branches(usual, "$labels.condition");
-        String onCall = Audience.ON_CALL.word();
-        return branches.isEmpty() ? onCall : "{{ " + branches + "}}" + onCall + "{{ end }}";
-    }
-
-    private static String branches(Map<Audience, List<String>> values, String subject) {
-        return values.entrySet().stream()
-                .map(each -> "if eq " + subject + " \"" + String.join("\" \"", each.getValue()) + "\" }}"
-                        + each.getKey().word() + "{{ else ")
-                .collect(Collectors.joining());
     }
 }

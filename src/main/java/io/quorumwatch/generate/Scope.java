@@ -36,6 +36,7 @@ public final class Scope {
     private final List<Profile> profiles;
     private final @Nullable AgentConfig config;
     private final boolean compact;
+    private final AlertLabels labels;
 
     private Scope(List<RuleSet> ofClusters, Stream<Profile> used, @Nullable AgentConfig config) {
         RuleSet agent = new RuleSet(List.of(ClusterConfig.AGENT), WatchPlan.ofAgent());
@@ -45,18 +46,30 @@ public final class Scope {
         this.profiles = List.copyOf(byName.values());
         this.config = config;
         compact = false;
+        labels = config == null ? AlertLabels.DEFAULT : config.notification().labels();
     }
 
-    private Scope(Scope full) {
-        ruleSets = full.ruleSets;
-        profiles = full.profiles;
-        config = full.config;
-        compact = true;
+    private Scope(Scope other, boolean compact, AlertLabels labels) {
+        ruleSets = other.ruleSets;
+        profiles = other.profiles;
+        config = other.config;
+        this.compact = compact;
+        this.labels = labels;
     }
 
     /** Returns this scope with {@linkplain CompactAlerts one alerting rule} for most conditions. */
     public Scope compact() {
-        return new Scope(this);
+        return new Scope(this, true, labels);
+    }
+
+    /** Returns this scope with each severity under its own name, for the chart, which maps them itself. */
+    public Scope withoutSeverityLabels() {
+        return new Scope(this, compact, AlertLabels.NONE);
+    }
+
+    /** Whether the configuration has the agent notify Alertmanager itself. */
+    public boolean notifiesAlertmanager() {
+        return config != null && config.notification().hasAlertmanager();
     }
 
     boolean isCompact() {
@@ -113,12 +126,12 @@ public final class Scope {
     }
 
     AlertLabels labels() {
-        return config == null ? AlertLabels.NONE : config.notification().labels();
+        return labels;
     }
 
     /**
-     * How long a generated warning waits; zero unless an Alertmanager has an {@code absence-grace}. The agent's own alert, which inhibits it,
-     * arrives first.
+     * How long a generated warning waits; zero unless an Alertmanager has an {@code absence-grace}. It is then no louder than the agent's own alert,
+     * which arrives first.
      */
     Duration warningHold() {
         return config == null

@@ -308,6 +308,12 @@ public enum MetricNames {
             "Notification delivery attempts by receiver and result.",
             "receiver",
             "result"),
+    ALERTMANAGER_DELIVERING(
+            Type.GAUGE,
+            "alertmanager_delivering",
+            "1 if this agent delivers the cluster's alerts for the audience to an Alertmanager, otherwise 0.",
+            "watched",
+            "audience"),
     GUARD_DECISIONS(
             Type.COUNTER,
             "guard_decisions_total",

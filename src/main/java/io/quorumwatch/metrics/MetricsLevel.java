@@ -27,6 +27,7 @@ enum MetricsLevel {
             MetricNames.LEADER_CHANGES,
             MetricNames.FAILURE_TOLERANCE,
             MetricNames.INCIDENTS_OPEN,
+            MetricNames.ALERTMANAGER_DELIVERING,
             MetricNames.FLEET_REPLICAS,
             MetricNames.FLEET_CLUSTER_READY,
             MetricNames.FLEET_CUT_OFF);

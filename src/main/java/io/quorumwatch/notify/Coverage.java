@@ -29,6 +29,10 @@ final class Coverage {
         this.shared = shared;
     }
 
+    Collection<WatchPlan> plans() {
+        return plans;
+    }
+
     /**
      * Nothing covers PagerDuty or a webhook, because either may be the only receiver that wakes a person. The failure of a covered receiver
      * is only a warning, so chat and mail also need a receiver that takes it.

@@ -58,8 +58,19 @@ public interface Integration {
     /** Returns the rules by which the alerts of this outbox are delivered. */
     DeliveryProtocol delivery(Outbox outbox, Transport transport);
 
-    /** Sends the alert of {@code notify test}, and returns by how much the receiver's clock is ahead if that matters. */
-    default Future<Duration> sendTest(
+    /**
+     * What a receiver has revealed in a test.
+     *
+     * @param clockOffset by how much its clock is ahead, if that matters
+     * @param routedTo the receivers to which it passes the alert on; empty if it names none
+     * @param muted whether it has silenced or inhibited the alert
+     */
+    record TestReply(Duration clockOffset, List<String> routedTo, boolean muted) {
+        public static final TestReply NOTHING = new TestReply(Duration.ZERO, List.of(), false);
+    }
+
+    /** Sends the alert of {@code notify test}. */
+    default Future<TestReply> sendTest(
             Transport transport, Destination destination, Alert firing, ClusterContext context, AgentClock clock) {
         Alert resolved = firing.resolve(firing.content().resolvedAs(Resolution.RECOVERED, clock.wall()));
         return transport
@@ -67,7 +78,7 @@ public interface Integration {
                 .compose(opened -> role().isReadByPeople()
                         ? Future.succeededFuture(opened)
                         : transport.post(destination, render(resolved, Occasion.FIRST, context, clock.wall())))
-                .map(Duration.ZERO);
+                .map(TestReply.NOTHING);
     }
 
     /** The alerts that it can have for one cluster. */

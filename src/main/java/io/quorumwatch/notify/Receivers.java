@@ -31,6 +31,7 @@ final class Receivers {
     private final DeliveryContext shared;
     private final Timers timers;
     private final DeliveryListener listener;
+    private final AlertmanagerReach reach;
 
     private final Map<Receiver, NotificationSender> senders = new LinkedHashMap<>();
     private Map<Receiver, String> names = Map.of();
@@ -51,6 +52,8 @@ final class Receivers {
         this.shared = shared;
         this.timers = timers;
         this.listener = listener;
+        reach = new AlertmanagerReach(shared);
+        listener.alertmanagerRoutes(reach::routes);
     }
 
     void forEach(BiConsumer<Receiver, NotificationSender> action) {
@@ -59,6 +62,7 @@ final class Receivers {
 
     void useCoverage(Coverage current) {
         coverage = current;
+        reach.watch(current.plans());
     }
 
     String name(Receiver receiver) {
@@ -146,6 +150,7 @@ final class Receivers {
                     && senders.entrySet().stream().noneMatch(each -> stopsHeartbeat(each.getKey(), each.getValue()))
                     && health.isMonitoring());
         }
+        reach.update(this);
         reportFailures();
     }
 

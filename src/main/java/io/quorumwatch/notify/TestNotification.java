@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.notify.Integration.TestReply;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -15,7 +16,6 @@ import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.OnContext;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,10 +36,9 @@ public final class TestNotification {
      * @param receiver its name in metrics and logs
      * @param error null if it accepted the notification
      * @param confirms whether acceptance means that the message has arrived
-     * @param clockOffset by how much an Alertmanager's clock is ahead of the agent's; zero for other receivers, and if it does not matter
      */
     public record Result(
-            Kind kind, String receiver, @Nullable String error, boolean confirms, Duration clockOffset) {}
+            Kind kind, String receiver, @Nullable String error, boolean confirms, TestReply reply) {}
 
     /** The setting that keeps a cluster's test from a receiver. */
     public enum Exclusion {
@@ -151,23 +150,22 @@ public final class TestNotification {
                         Heartbeat.NAME,
                         // Some services also respond with 200 to a check that they do not have.
                         false,
-                        Heartbeat.call(client, heartbeat, agentId, clock.wall()).map(Duration.ZERO)));
+                        Heartbeat.call(client, heartbeat, agentId, clock.wall()).map(TestReply.NOTHING)));
             }
             return Future.all(results).andThen(sent -> client.close()).map(all -> all.<Result>list());
         });
     }
 
-    private static Future<Result> result(Receiver receiver, String name, boolean confirms, Future<Duration> attempt) {
+    private static Future<Result> result(Receiver receiver, String name, boolean confirms, Future<TestReply> attempt) {
         return attempt.transform(sent -> Future.succeededFuture(new Result(
                 receiver.kind(),
                 name,
                 sent.failed() ? String.valueOf(sent.cause().getMessage()) : null,
                 confirms,
-                sent.failed() ? Duration.ZERO : sent.result())));
+                sent.failed() ? TestReply.NOTHING : sent.result())));
     }
 
-    /** Sends the notification, and returns the offset of the receiver's clock. */
-    private Future<Duration> sendTo(ReceiverClient client, Receiver receiver, Alert firing) {
+    private Future<TestReply> sendTo(ReceiverClient client, Receiver receiver, Alert firing) {
         return client.resolve(receiver)
                 .compose(destination -> receiver.integration().sendTest(client, destination, firing, context, clock));
     }

@@ -1,5 +1,6 @@
 package io.quorumwatch.runtime;
 
+import io.quorumwatch.metrics.DeliveryCollector;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
@@ -101,6 +102,7 @@ final class Outputs {
                 new LocalHealth(snapshot, clusterSnapshots, incidents, awaited, selfReport, barrier, clock),
                 selfReport,
                 clock);
+        metrics.include(new DeliveryCollector(selfReport::routes));
         notifier.useActivity(board.activity());
         activity = new ActivitySync(board.activity(), stateDirectory, transport, clock);
         maintenance = new MaintenanceManager(stateDirectory, transport, this::stateOf, this::useSchedule, clock);

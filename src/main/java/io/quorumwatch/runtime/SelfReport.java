@@ -1,5 +1,7 @@
 package io.quorumwatch.runtime;
 
+import io.quorumwatch.metrics.DeliveryCollector;
+import java.util.function.Supplier;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.health.HealthAggregator;
@@ -33,6 +35,7 @@ final class SelfReport implements Journal.Listener, DeliveryListener {
     private volatile @Nullable String failedReload;
     private volatile @Nullable String unreviewedDeletion;
     private @Nullable String saveError;
+    private volatile Supplier<List<DeliveryCollector.Route>> routes = List::of;
     private volatile SortedMap<String, String> stalledRemovals = Collections.emptySortedMap();
 
     SelfReport(HealthAggregator health, SelfWatcher watcher, MetricsBinder metrics) {
@@ -96,6 +99,15 @@ final class SelfReport implements Journal.Listener, DeliveryListener {
                     .map(each -> each.getKey() + ": " + each.getValue())
                     .collect(Collectors.joining("; ")));
         }
+    }
+
+    @Override
+    public void alertmanagerRoutes(Supplier<List<DeliveryCollector.Route>> source) {
+        routes = source;
+    }
+
+    List<DeliveryCollector.Route> routes() {
+        return routes.get();
     }
 
     @Override

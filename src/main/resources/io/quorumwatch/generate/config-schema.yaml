@@ -36,7 +36,7 @@ config:
 agent:
   keys:
     id: {is: text, description: "Name in health reports, logs and metrics. Default: the host name."}
-    journal-directory: {is: text, description: "Persistent state, relative to the working directory, or none. Default: var/journal."}
+    journal-directory: {is: text, description: "Persistent state, relative to the working directory, or none. Default: an existing ./var/journal, else $STATE_DIRECTORY/var/journal, else a directory for this file in ~/.local/state/quorumwatch."}
     max-members: {is: integer, description: "Members beyond this total are reported and not monitored. Default: 20000."}
     not-ready-on-page: {is: flag, description: "Return 503 for every condition that pages, even if the cluster serves. Default: false."}
 
@@ -239,14 +239,14 @@ notify:
       keys:
         info: {is: text, description: "Default: info."}
         warning: {is: text, description: "Default: warning."}
-        page: {is: text, description: "Default: page. Use critical for the routes of kube-prometheus-stack."}
+        page: {is: text, description: "Default: critical, on which the usual routes page."}
         critical: {is: text, description: "Default: critical."}
 
 alertmanager:
   type: [object, string]
   keys:
     <<: *endpoint
-    absence-grace: {is: duration, description: "How long a member may be absent from a serving cluster before its warning is sent. Default: 0s."}
+    absence-grace: {is: duration, description: "How long a member may be absent from a serving cluster before its warning is sent, or 0s. Default: 3m."}
 
 webhook:
   type: [object, string]

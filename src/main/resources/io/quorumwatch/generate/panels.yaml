@@ -517,6 +517,8 @@ agent:
     queries:
       - expr: sum by (instance, receiver, result) (increase(quorumwatch_notifications_total[1h]))
         legend: "{{instance}} to {{receiver}}: {{result}}"
+      - expr: count by (instance) (max by (instance, watched) (quorumwatch_alertmanager_delivering == 1))
+        legend: "clusters that {{instance}} delivers to Alertmanager"
   - title: Guard decisions in the last hour
     style: counts
     queries:

@@ -296,7 +296,7 @@ class NotifyCommandVertxTest {
         assertDelivers("alertmanagers: {url: 'https://MOCK', tls: {" + TRUST
                 + "}, proxy-url: 'http://u:s3cr3t@127.0.0.1:" + proxy.actualPort() + "'}");
 
-        assertThat(tunnels).containsExactly("CONNECT 127.0.0.1:" + mock.port() + " " + BASIC);
+        assertThat(tunnels).containsOnly("CONNECT 127.0.0.1:" + mock.port() + " " + BASIC);
         assertThat(mock.requests().get(0).headers().contains("Proxy-Authorization"))
                 .isFalse();
     }
@@ -318,7 +318,7 @@ class NotifyCommandVertxTest {
                 .actualPort();
         assertDelivers("alertmanagers: {url: MOCK, proxy-url: 'socks5://127.0.0.1:" + proxy + "'}");
 
-        assertThat(ports).containsExactly(mock.port());
+        assertThat(ports).containsOnly(mock.port());
     }
 
     private void relayToMock(NetSocket client) {

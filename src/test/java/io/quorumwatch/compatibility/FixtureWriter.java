@@ -28,7 +28,7 @@ final class FixtureWriter {
     private static final String RECEIVERS = """
             notify:
               labels: {site: eu}
-              alertmanagers: [{url: "http://RECEIVER"}]
+              alertmanagers: [{url: "http://RECEIVER", absence-grace: 0s}]
               slack: [{url: "http://RECEIVER/slack"}]
               pagerduty: [{url: "http://RECEIVER/pagerduty", routing-key: "0123456789abcdef0123456789abcdef"}]
             """;

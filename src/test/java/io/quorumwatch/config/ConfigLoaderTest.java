@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.alerting.AlertLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -43,9 +44,9 @@ class ConfigLoaderTest {
         AgentConfig config = parse(SMALLEST);
 
         assertThat(config.agent().id()).isNotBlank();
-        assertThat(config.agent().journalDirectory()).isEqualTo(Path.of("var/journal"));
+        assertThat(config.agent().journalDirectory()).isAbsolute();
         assertThat(config.http()).isEqualTo(Records.httpSettings("127.0.0.1", 9745, null));
-        assertThat(config.notification()).isEqualTo(new AgentConfig.NotifySettings(List.of(), List.of()));
+        assertThat(config.notification()).isEqualTo(new AgentConfig.NotifySettings(List.of(), List.of()).withLabels(AlertLabels.DEFAULT));
         ClusterConfig cluster = config.clusters().get(0);
         assertThat(cluster.pollEvery()).isEqualTo(Duration.ofSeconds(2));
         assertThat(cluster.scrapeTimeout()).isEqualTo(Duration.ofMillis(1800));

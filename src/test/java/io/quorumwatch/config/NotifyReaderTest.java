@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.testing.TestClusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -65,7 +66,9 @@ class NotifyReaderTest {
             slack: {url: 'http://h'}                                        | PT3M |      | info
             slack: {url: 'http://h', absence-grace: 0s, repeat-every: 4h}   | PT0S | PT4H | info
             webhooks: {url: 'http://h', min-severity: page}                 | PT0S |      | page
-            alertmanagers: 'http://h'                                       | PT0S |      | info
+            alertmanagers: 'http://h'                                       | PT3M |      | info
+            alertmanagers: {url: 'http://h'}                                | PT3M |      | info
+            alertmanagers: {url: 'http://h', absence-grace: 0s}             | PT0S |      | info
             """)
     void onlyReceiversThatPeopleReadHaveAGrace(String notify, Duration grace, Duration repeat, String severity)
             throws InvalidConfigException {
@@ -175,5 +178,16 @@ class NotifyReaderTest {
         assertThat(disabled.resolve(HttpSettings.DISABLED, () -> 0)).isNull();
         assertThat(disabled.resolve(loopback.withExternalUrl(URI.create("https://watch.test/a")), () -> 0))
                 .isEqualTo("https://watch.test/a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', critical", "'warning: low', critical", "'page: page', page", "'page: P1', P1"})
+    void aPageIsLabelledCriticalUnlessThatIsChanged(String labels, String expected) throws InvalidConfigException {
+        AgentConfig config = ConfigLoader.parse(
+                "clusters: [{name: kv, profile: etcd, members: ['a:1']}]\nnotify: {severity-labels: {" + labels + "}}",
+                Path.of("test.yaml"),
+                TestClusters.VOCABULARY);
+
+        assertThat(config.notification().labels().severity("page")).isEqualTo(expected);
     }
 }

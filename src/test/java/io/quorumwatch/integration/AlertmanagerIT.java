@@ -31,7 +31,7 @@ class AlertmanagerIT {
                 WorkDirectory journal = WorkDirectory.create("journal")) {
             String configuration =
                     etcd.quickConfiguration("kv").replace("directory: none", "directory: " + journal.path())
-                            + "notify: {alertmanagers: [\"" + alertmanager.address() + "\"]}\n";
+                            + "notify: {alertmanagers: [{url: '" + alertmanager.address() + "', absence-grace: 0s}]}\n";
             JsonNode before;
             int victim;
             try (RunningAgent agent = RunningAgent.run(configuration)) {

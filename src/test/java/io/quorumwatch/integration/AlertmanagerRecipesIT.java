@@ -1,5 +1,6 @@
 package io.quorumwatch.integration;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,10 +53,11 @@ class AlertmanagerRecipesIT {
         try (EtcdCluster etcd = EtcdCluster.start(3);
                 AlertmanagerServer manual = withShortTimers(manualRecipe(mock.url("/manual")));
                 AlertmanagerServer stack =
-                        withShortTimers(KubePrometheusStackIT.manualSetup(notify, mock.url("/stack")))) {
-            notify.putArray("alertmanagers")
-                    .add(manual.address().toString())
-                    .add(stack.address().toString());
+                        withShortTimers(KubePrometheusStackIT.manualSetup(mock.url("/stack")))) {
+            ArrayNode urls = notify.putArray("alertmanagers");
+            for (AlertmanagerServer each : List.of(manual, stack)) {
+                urls.addObject().put("url", each.address().toString()).put("absence-grace", "0s");
+            }
             try (RunningAgent agent = RunningAgent.run(etcd.quickConfiguration("kv") + "notify: " + notify)) {
                 agent.eventually(
                         "the cluster is ready",
@@ -137,7 +139,7 @@ class AlertmanagerRecipesIT {
             JsonArray alerts = new JsonArray();
             for (String condition : List.of("cluster-not-ready", "crash-loop", "history-lost", "zxid-regressed")) {
                 JsonObject labels = JsonObject.of("alertname", "Quorumwatch-" + condition, "condition", condition)
-                        .mergeIn(JsonObject.of("watched", "kv", "audience", "on-call", "severity", "page"));
+                        .mergeIn(JsonObject.of("watched", "kv", "audience", "on-call", "severity", "critical"));
                 alerts.add(JsonObject.of("labels", labels));
             }
             post(alertmanager, alerts);

@@ -143,11 +143,11 @@ class FirstAlertIT {
                 .isEqualTo(401);
         Files.writeString(
                 directory.resolve("quorumwatch.yaml"),
-                "notify:\n  alertmanagers:\n    - %s\n    - {url: '%s', basic_auth: {username: agent, password: '${ALERTMANAGER_PASSWORD}'}}\n"
+                "notify:\n  alertmanagers:\n    - {url: '%s', absence-grace: 0s}\n    - {url: '%s', absence-grace: 0s, basic_auth: {username: agent, password: '${ALERTMANAGER_PASSWORD}'}}\n"
                         .formatted(open.address(), guarded.address()),
                 StandardOpenOption.APPEND);
         assertThat(tutorial.shell("quorumwatch notify test -c quorumwatch.yaml", 0))
-                .endsWith(" ok");
+                .contains(" ok, routed to ");
     }
 
     private static void awaitOk(URI server, String path) {

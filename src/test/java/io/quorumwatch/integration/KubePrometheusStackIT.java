@@ -1,5 +1,9 @@
 package io.quorumwatch.integration;
 
+import java.util.Map;
+import io.quorumwatch.testing.process.PrometheusServer;
+import io.quorumwatch.testing.process.WorkDirectory;
+import io.quorumwatch.cli.CliHarness;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,7 +57,7 @@ class KubePrometheusStackIT {
     @Test
     void anOutageReachesThePagerWhileAnotherPageIsOpen() throws Exception {
         try (EtcdCluster etcd = EtcdCluster.start(3);
-                AlertmanagerServer alertmanager = AlertmanagerServer.start(manualSetup(notifySection()))) {
+                AlertmanagerServer alertmanager = AlertmanagerServer.start(manualSetup())) {
             ObjectNode notify =
                     notifySection().put("alertmanagers", alertmanager.address().toString());
             try (RunningAgent agent = RunningAgent.run(
@@ -79,11 +83,60 @@ class KubePrometheusStackIT {
         }
     }
 
+    /** Two agents watch one etcd under different names. The second has a wrong URL of Alertmanager. */
+    @Test
+    void aUrlAndTheCompactRulesWakeOnceWhetherOrNotTheAgentReachesAlertmanager() throws Exception {
+        try (WorkDirectory files = WorkDirectory.create("compact");
+                EtcdCluster etcd = EtcdCluster.start(3);
+                AlertmanagerServer alertmanager = AlertmanagerServer.start(kubePrometheusDefaults());
+                RunningAgent reaching = RunningAgent.run(etcd.quickConfiguration("reaching")
+                        + "    labels: {namespace: storage}\nnotify: {alertmanagers: ['" + alertmanager.address() + "']}");
+                RunningAgent cutOff = RunningAgent.run(
+                        etcd.quickConfiguration("cut-off") + "notify: {alertmanagers: ['" + alertmanager.address().resolve("/wrong") + "']}");
+                PrometheusServer prometheus = PrometheusServer.start(
+                        Map.of("one", reaching.address().resolve("/metrics"), "two", cutOff.address().resolve("/metrics")),
+                        files.write("rules.yaml", run(reaching, "generate", "rules").replace("interval: 10s", "interval: 1s")),
+                        alertmanager.address())) {
+            Eventually.passes("both serve", Waiting.LIMIT, () -> assertThat(prometheus.query(
+                            "quorumwatch_component_status{component='service', status='ready'} == 1"))
+                    .hasSize(2));
+            int leader = etcd.indexOf(etcd.awaitLeader(Waiting.LIMIT));
+
+            etcd.kill(etcd.follower(leader));
+            etcd.kill(leader);
+
+            Eventually.passes("both outages have paged", Waiting.LIMIT.multipliedBy(2), () -> {
+                assertThat(prometheus.query("quorumwatch:condition_firing:alerting{condition='cluster-not-ready'}"))
+                        .hasSize(2);
+                assertThat(pages()).containsExactlyInAnyOrder("reaching critical, outage=true", "cut-off critical, outage=true");
+            });
+            assertThat(prometheus.query("count_over_time(ALERTS{watched='reaching'}[1h])")).isEmpty();
+            assertThat(run(reaching, "notify", "test", "--severity", "page")).contains("ok, routed to Critical");
+        }
+    }
+
+    private static String run(RunningAgent agent, String... command) {
+        String file = agent.files().path().resolve("quorumwatch.yaml").toString();
+        return CliHarness.ofProgram()
+                .run(Stream.concat(Stream.of(command), Stream.of("--config", file)).toArray(String[]::new))
+                .out();
+    }
+
+    /** kube-prometheus has the stack's defaults, and a route for critical alerts. Only its first wait is shortened. */
+    private String kubePrometheusDefaults() throws IOException {
+        ObjectNode config = Pods.yaml(Files.readString(DEFAULTS));
+        config.withObject("/route").put("group_wait", "1s");
+        config.withArray("/route/routes").add(Pods.yaml("{matchers: [severity = critical], receiver: Critical}"));
+        config.withArray("/receivers")
+                .add(Pods.yaml("{name: Critical, webhook_configs: [{url: '" + receivers.url("/pager") + "'}]}"));
+        return config.toString();
+    }
+
     @Test
     void oneClustersPageMutesAnothersWarningOnlyWithoutTheManualsRules() throws Exception {
         String[] alerts = {direct("kv", "critical"), direct("lab", "warning")};
         try (AlertmanagerServer defaults = AlertmanagerServer.start(Files.readString(DEFAULTS));
-                AlertmanagerServer manual = AlertmanagerServer.start(manualSetup(notifySection()))) {
+                AlertmanagerServer manual = AlertmanagerServer.start(manualSetup())) {
             assertMutes(defaults, alerts, direct("lab", "warning"));
             assertMutes(manual, alerts);
             Eventually.passes(
@@ -113,7 +166,7 @@ class KubePrometheusStackIT {
             generated("rules-only", "universe-incident"),
             generated("rules-only", "history-rewritten")
         };
-        try (AlertmanagerServer alertmanager = AlertmanagerServer.start(manualSetup(notify))) {
+        try (AlertmanagerServer alertmanager = AlertmanagerServer.start(withInhibitions(manualSetup(), notify))) {
             assertMutes(
                     alertmanager,
                     Stream.concat(Stream.of(muted), Stream.of(others)).toArray(String[]::new),
@@ -162,12 +215,12 @@ class KubePrometheusStackIT {
                 .toList();
     }
 
-    private String manualSetup(ObjectNode notify) throws Exception {
-        return manualSetup(notify, receivers.url(""));
+    private String manualSetup() throws Exception {
+        return manualSetup(receivers.url(""));
     }
 
-    /** Merges the manual's values into the defaults as Helm does, and appends the generated inhibitions. */
-    static String manualSetup(ObjectNode notify, String receivers) throws Exception {
+    /** Merges the manual's values into the defaults as Helm does. */
+    static String manualSetup(String receivers) throws Exception {
         ObjectNode config = Pods.yaml(Files.readString(DEFAULTS));
         ObjectNode values = manualBlock("inhibit_rules:").withObject("/alertmanager/config");
         config.withObject("/route").setAll((ObjectNode) values.remove("route"));
@@ -176,6 +229,11 @@ class KubePrometheusStackIT {
                 .add(Path.of("conf/alertmanager/quorumwatch.tmpl")
                         .toAbsolutePath()
                         .toString());
+        return config.toString().replace("https://hooks.example.org", receivers);
+    }
+
+    private static String withInhibitions(String setup, ObjectNode notify) throws Exception {
+        ObjectNode config = Pods.yaml(setup);
         Scope scope = Scope.of(ConfigLoader.parse(
                 "clusters: [{name: kv, profile: etcd, members: ['127.0.0.1:1']}]\nnotify: " + notify,
                 Path.of("test.yaml"),
@@ -183,11 +241,11 @@ class KubePrometheusStackIT {
         for (JsonNode rule : Pods.yaml(Inhibitions.yaml(scope)).path("inhibit_rules")) {
             config.withArray("/inhibit_rules").add(rule);
         }
-        return config.toString().replace("https://hooks.example.org", receivers);
+        return config.toString();
     }
 
     static ObjectNode notifySection() throws IOException {
-        return manualBlock("severity-labels:").withObject("/config/notify");
+        return manualBlock("alertmanagers:").withObject("/config/notify");
     }
 
     private static ObjectNode manualBlock(String part) throws IOException {

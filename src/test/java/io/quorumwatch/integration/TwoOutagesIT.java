@@ -40,7 +40,7 @@ class TwoOutagesIT {
                     etcd.quickConfiguration("kv").replace("directory: none", "directory: " + journal.path())
                             + """
                     notify:
-                      alertmanagers: ["ALERTMANAGER"]
+                      alertmanagers: [{url: "ALERTMANAGER", absence-grace: 0s}]
                       webhooks: ["MOCK/hook"]
                       slack: ["MOCK/slack"]
                       pagerduty: [{url: "MOCK/v2/enqueue", routing-key: "KEY"}]
@@ -93,7 +93,7 @@ class TwoOutagesIT {
         Eventually.passes("every receiver has the severity " + severity, Waiting.LIMIT.multipliedBy(2), () -> {
             assertThat(alertmanager.alerts())
                     .extracting(alert -> alert.at("/labels/severity").asText())
-                    .containsExactly(severity);
+                    .containsExactly(severity.equals("page") ? "critical" : severity);
             assertThat(last("/hook").getString("severity")).isEqualTo(severity);
             assertThat(last("/slack").getString("text")).contains("(" + severity + "): kv");
             assertThat(last("/v2/enqueue").getString("event_action"))

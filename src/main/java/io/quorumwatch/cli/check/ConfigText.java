@@ -1,5 +1,6 @@
 package io.quorumwatch.cli.check;
 
+import java.util.TreeMap;
 import io.quorumwatch.cli.check.ConfigReport.TargetLook;
 import io.quorumwatch.cli.console.Counted;
 import io.quorumwatch.cli.inspect.SignalText;
@@ -71,7 +72,11 @@ final class ConfigText implements ConfigReport {
         }
         AlertLabels labels = config.notification().labels();
         labels.with(Map.of()).forEach((name, value) -> out.printf("  label     %s: %s%n", name, value));
-        labels.severities().forEach((name, value) -> out.printf("  severity  %s has the label %s%n", name, value));
+        if (config.notification().hasAlertmanager() || !labels.severities().equals(AlertLabels.DEFAULT.severities())) {
+            Map<String, String> severities = new TreeMap<>(labels.severities());
+            severities.putIfAbsent("page", "page");
+            severities.forEach((name, value) -> out.printf("  severity  %s has the label %s%n", name, value));
+        }
         if (config.notification().heartbeat() != null) {
             out.printf("  heartbeat %s%n", config.notification().heartbeat());
         }

@@ -62,7 +62,7 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
             # notify:
             #   slack: [{url-file: slack.url}]
             #   pagerduty: [{routing-key-file: pagerduty.key}]
-            #   alertmanagers: [{url: "http://127.0.0.1:9093", absence-grace: 3m}]
+            #   alertmanagers: ["http://127.0.0.1:9093"]
             """;
 
     private static final String LOGIN_EXAMPLE = """

@@ -20,6 +20,9 @@ public record AlertLabels(
     /** No labels, and each severity under its own name. */
     public static final AlertLabels NONE = new AlertLabels(Map.of(), null, Map.of());
 
+    /** The usual routes of Alertmanager page on {@code critical}. */
+    public static final AlertLabels DEFAULT = new AlertLabels(Map.of(), null, Map.of("page", "critical"));
+
     public AlertLabels {
         installation = Collections.unmodifiableMap(new TreeMap<>(installation));
         severities = Collections.unmodifiableMap(new TreeMap<>(severities));

@@ -1,5 +1,8 @@
 package io.quorumwatch.notify.agent;
 
+import io.quorumwatch.metrics.DeliveryCollector;
+import java.util.function.Supplier;
+import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +17,9 @@ public interface DeliveryListener {
 
     /** Reports the failing receivers with their errors, whenever they change. */
     void failing(SortedMap<String, String> receivers);
+
+    /** Hands over the source of which clusters' alerts reach an Alertmanager. It may be read from any thread. */
+    default void alertmanagerRoutes(Supplier<List<DeliveryCollector.Route>> source) {}
 
     /** Reports why the deliveries cannot be persisted, or null once that works again. */
     void storeFailing(@Nullable String error);

@@ -1,5 +1,8 @@
 package io.quorumwatch.notify.alertmanager;
 
+import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.List;
 import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
@@ -13,9 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +26,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>If the lookup fails or exceeds 2 MiB, resolutions are repeated.
  */
-record ActiveAlerts(Map<Map<String, ?>, Instant> expiryByLabels, Set<Map<String, ?>> audible) {
+record ActiveAlerts(Map<Map<String, ?>, Entry> byLabels) {
+
+    /** One alert, with Alertmanager's {@code status.state} and the receivers of its routes. */
+    record Entry(Instant expiry, String state, List<String> receivers) {}
 
     /** Enough for several hundred alerts. */
     private static final int MAX_BYTES = 2 << 20;
@@ -47,29 +51,54 @@ record ActiveAlerts(Map<Map<String, ?>, Instant> expiryByLabels, Set<Map<String,
     }
 
     private static ActiveAlerts parse(String body) {
-        Map<Map<String, ?>, Instant> expiries = new HashMap<>();
-        Set<Map<String, ?>> audible = new HashSet<>();
+        Map<Map<String, ?>, Entry> entries = new HashMap<>();
         JsonArray alerts = PrivateJson.array(body);
         for (int i = 0; i < alerts.size(); i++) {
             JsonObject alert = alerts.getJsonObject(i);
-            Map<String, ?> labels = alert.getJsonObject("labels").getMap();
-            expiries.put(labels, OffsetDateTime.parse(alert.getString("endsAt")).toInstant());
-            if ("active".equals(alert.getJsonObject("status", new JsonObject()).getString("state"))) {
-                audible.add(labels);
-            }
+            entries.put(
+                    alert.getJsonObject("labels").getMap(),
+                    new Entry(
+                            OffsetDateTime.parse(alert.getString("endsAt")).toInstant(),
+                            alert.getJsonObject("status", new JsonObject()).getString("state", ""),
+                            names(alert.getJsonArray("receivers", new JsonArray()))));
         }
-        return new ActiveAlerts(expiries, audible);
+        return new ActiveAlerts(entries);
+    }
+
+    private static List<String> names(JsonArray receivers) {
+        return IntStream.range(0, receivers.size())
+                .mapToObj(index -> receivers.getJsonObject(index).getString("name"))
+                .distinct()
+                .toList();
     }
 
     /** Returns when the alert with these labels expires, or null if none fires. */
     @Nullable
     Instant expiryOf(Alert alert) {
-        return expiryByLabels.get(labelsOf(alert));
+        return find(alert).map(Entry::expiry).orElse(null);
     }
 
     /** Whether the alert fires, and is neither silenced nor inhibited. */
     boolean isAudible(Alert alert) {
-        return audible.contains(labelsOf(alert));
+        return hasState(alert, "active");
+    }
+
+    /** Whether the alert fires, and is silenced or inhibited. */
+    boolean isMuted(Alert alert) {
+        return hasState(alert, "suppressed");
+    }
+
+    /** Returns the receivers to which Alertmanager routes the alert; none if it does not fire. */
+    List<String> receiversOf(Alert alert) {
+        return find(alert).map(Entry::receivers).orElse(List.of());
+    }
+
+    private boolean hasState(Alert alert, String state) {
+        return find(alert).filter(entry -> entry.state().equals(state)).isPresent();
+    }
+
+    private Optional<Entry> find(Alert alert) {
+        return Optional.ofNullable(byLabels.get(labelsOf(alert)));
     }
 
     /** Alertmanager drops a label without a value. */

@@ -35,6 +35,9 @@ public record AlertSuccession(List<Delivery> deliveries) {
     Alert reschedule(Delivery delivery, AlertRules rules) {
         Alert alert = delivery.alert();
         Incident incident = rules.incident();
+        if (lacksSuccessor(delivery, incident)) {
+            return alert.resolve(incident.at().plus(LINGER), incident.resolution(), alert.content().causes());
+        }
         if (!lingers(delivery, incident.at()) || alert.audience() != Channel.ON_CALL.audience()) {
             return alert;
         }
@@ -51,6 +54,20 @@ public record AlertSuccession(List<Delivery> deliveries) {
         return alert.resolve(current.resolvedAs(incident.resolution(), end));
     }
 
+    /** Whether a page was to give way to an alert whose incident has ended before either was sent. */
+    private static boolean lacksSuccessor(Delivery delivery, Incident incident) {
+        Alert alert = delivery.alert();
+        return incident.resolved()
+                && delivery.isPending()
+                && alert.resolved()
+                && !alert.outage()
+                && alert.severity().pages()
+                && alert.content().resolution() == null
+                && incident.id().equals(alert.content().id())
+                && !alert.content().at().isAfter(incident.at())
+                && alert.content().at().plus(LINGER).isAfter(incident.at());
+    }
+
     /** Returns null unless the incident shows that its outage is over. */
     private @Nullable Instant endOfOutageAlert(Incident incident) {
         if (incident.resolved()) {
@@ -62,8 +79,13 @@ public record AlertSuccession(List<Delivery> deliveries) {
         if (endedAt == null || impact == null || impact.service() != Impact.Service.SERVING) {
             return null;
         }
-        boolean recovering = firing(Channel.ON_CALL)
-                .anyMatch(each -> each.alert().content().conditions().stream().allMatch(IncidentCondition::recovering));
+        List<Delivery> successors = firing(Channel.ON_CALL).toList();
+        // No other alert reports a page that is recovering, so only this one inhibits its rule.
+        boolean recovering = successors.isEmpty()
+                ? incident.conditions().stream()
+                        .anyMatch(each -> each.firing() && each.recovering() && each.severity().pages())
+                : successors.stream()
+                        .anyMatch(each -> each.alert().content().conditions().stream().allMatch(IncidentCondition::recovering));
         return Instants.later(incident.at(), endedAt.plus(recovering ? MAX_LINGER : LINGER));
     }
 

@@ -121,17 +121,21 @@ public final class AlertmanagerIntegration implements Integration {
      * if the response shows that the clocks differ.
      */
     @Override
-    public Future<Duration> sendTest(
+    public Future<TestReply> sendTest(
             Transport transport, Destination destination, Alert firing, ClusterContext context, AgentClock clock) {
         Function<Duration, Future<Transport.Response>> post =
                 offset -> transport.post(destination, join(List.of(render(firing, context, clock.wall(), offset))));
         long began = clock.nanos();
-        return post.apply(Duration.ZERO).compose(response -> {
+        Future<Duration> sent = post.apply(Duration.ZERO).compose(response -> {
             ReceiverClock theirs = new ReceiverClock(clock);
             return theirs.observe(response.date(), Duration.ofNanos(clock.nanos() - began))
                     ? post.apply(theirs.offset()).map(theirs.offset())
                     : Future.succeededFuture(Duration.ZERO);
         });
+        // A proxy may allow only POST, which is all that delivery needs.
+        return sent.compose(offset -> ActiveAlerts.read(transport, destination)
+                .map(active -> new TestReply(offset, active.receiversOf(firing), active.isMuted(firing)))
+                .otherwise(new TestReply(offset, List.of(), false)));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorumwatch.cli.check;
 
+import io.quorumwatch.config.DefaultJournal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.cli.CliHarness;
@@ -25,6 +26,8 @@ class ConfigurationPageTest {
 
         assertThat(check.code()).isEqualTo(exitCode);
         ManualBlocks.assertCurrentCode(
-                "guide/configure.md", block, "text", (check.out() + check.err()).replace(directory + "/", ""));
+                "guide/configure.md", block, "text", (check.out() + check.err())
+        .replace(DefaultJournal.of(file).toString(), "/home/ops/.local/state/quorumwatch/5d41402abc4b")
+        .replace(directory + "/", ""));
     }
 }

@@ -153,9 +153,10 @@ class HelmChartIT {
                 .doesNotContain("QuorumwatchRoundStall");
     }
 
-    @Test
-    void offersTheCompactRules() {
-        String manifests = tools.template("single", "--set=prometheusRule.enabled=true,prometheusRule.compact=true");
+    @ParameterizedTest
+    @ValueSource(strings = {"prometheusRule.compact=true", "config.notify.alertmanagers={http://alertmanager:9093}"})
+    void hasTheCompactRulesOnRequestOrWithAnAlertmanager(String value) {
+        String manifests = tools.template("single", "--set=prometheusRule.enabled=true", "--set=" + value);
 
         assertThat(KubeTools.find(manifests, "PrometheusRule").findValuesAsText("alert"))
                 .contains("QuorumwatchConditionFiring", "QuorumwatchClusterNotReady", "QuorumwatchAgentAbsent")
@@ -163,7 +164,7 @@ class HelmChartIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"severity-labels.page=critical", "severity_labels.warning=3"})
+    @ValueSource(strings = {"severity-labels.page=page", "severity-labels.page=P1", "severity_labels.warning=3"})
     void mapsTheSeveritiesOfItsRulesAsTheAgentDoes(String value) throws Exception {
         String manifests = tools.template(
                 "single",

@@ -27,10 +27,12 @@ class ShippedFilesTest {
 
     @Test
     void theChartContainsTheGeneratedRules() throws IOException {
-        assertCurrent(RULES, AlertRules.yaml(Scope.builtIn(), null));
+        Scope scope = Scope.builtIn().withoutSeverityLabels();
+
+        assertCurrent(RULES, AlertRules.yaml(scope, null));
         assertCurrent(
                 RULES.resolveSibling("compact-rules.yaml"),
-                AlertRules.yaml(Scope.builtIn().compact(), null));
+                AlertRules.yaml(scope.compact(), null));
     }
 
     @Test

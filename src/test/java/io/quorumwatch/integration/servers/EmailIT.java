@@ -158,7 +158,7 @@ class EmailIT {
             etcd.kill(0);
             etcd.kill(1);
 
-            String title = "Firing (page): kv is down";
+            String title = "Firing (critical): kv is down";
             JsonObject mail = awaitMail("ops", title);
             JsonObject slack =
                     awaitPost(hooks, "/chat", title).getJsonArray("attachments").getJsonObject(0);

@@ -51,7 +51,7 @@ public final class MonitoredEtcd implements BeforeEachCallback, AfterEachCallbac
         fleet = own(new AgentFleet(
                 """
         http: {listen: '127.0.0.1:0', write-token-file: '%s'}
-        notify: {alertmanagers: ['%s'], webhooks: ['%s']}
+        notify: {alertmanagers: [{url: '%s', absence-grace: 0s}], webhooks: ['%s']}
         clusters:
           - name: kv
             profile: etcd
