@@ -80,9 +80,16 @@ final class UnconfirmedEnd {
         ThresholdRule rule = plan.catalogue().rule(key);
         double value = latest == null ? Double.NaN : latest.number("value");
         boolean unconfirmed = rule != null
+                && !(countsAttempts(rule.comparison().value()) && commits(member))
                 && lacksSuccess(
                         key, rule, value, plan.threshold(key), member == null ? Signals.NONE : member.signals());
         return unconfirmed ? "no success was seen" + (member == null ? "" : " on " + subject) : null;
+    }
+
+    /** Whether this member, or with null any, is still committing. A rate or count has then not fallen for lack of attempts. */
+    private boolean commits(@Nullable ObservedMember member) {
+        return (member == null ? file.state().members() : List.of(member))
+                .stream().anyMatch(each -> each.up() && each.advanced());
     }
 
     /**
