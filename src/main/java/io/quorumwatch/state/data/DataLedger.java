@@ -1,5 +1,6 @@
 package io.quorumwatch.state.data;
 
+import io.quorumwatch.state.member.Serving;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
@@ -147,6 +148,7 @@ public final class DataLedger {
         // A new process shows 0 until its first commit is on the disk.
         // A library can number that entry 0, so other proof decides there.
         boolean proves = (index != 0 || !signals.commitsWholeLog())
+                && (lossProven || SelfReport.transition(leader) != Serving.Reason.STARTING)
                 && (shortfall.identityChanged()
                         || !(mayAwaitFirstCommit(state, leader, now) || mayReplay(leader, shortfall, signals)));
         return proves ? Finding.LOST : Finding.UNPROVEN;

@@ -366,6 +366,21 @@ class HistoryLostTest {
         scene.expect(HISTORY_LOST, expected);
     }
 
+    @Test
+    void aLeaderThatSaysItIsStartingProvesNothingUntilItRuns() {
+        scene.all(actor -> actor.says(Signal.TERM, 7));
+        watchAs("raft");
+
+        scene.all(actor -> actor.says("reply-starting", 1));
+        comeBackWith(8, 1, 2, 3);
+        scene.run(60);
+        scene.expect(HISTORY_LOST, VerdictState.UNKNOWN);
+
+        scene.all(actor -> actor.says("reply-starting", 0));
+        scene.run(60);
+        scene.expectFiring(HISTORY_LOST, Severity.PAGE);
+    }
+
     /** Apache Ratis numbers its first entry 0. */
     @ParameterizedTest
     @CsvSource({"1, FIRING", "8, UNKNOWN"})
