@@ -1,5 +1,6 @@
 package io.quorumwatch.fleet.transport.hazelcast;
 
+import java.util.HashMap;
 import io.netty.util.NetUtil;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.PollLoop;
@@ -43,6 +44,9 @@ final class MembershipGate extends VerticleBase {
 
     static final int MAX_HELD = 64;
 
+    /** A peer needs one or two, but several can share an address. Each costs three descriptors. */
+    static final int MAX_PER_ADDRESS = 32;
+
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration IDLE_REFRESH = Duration.ofSeconds(10);
     private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
@@ -57,6 +61,9 @@ final class MembershipGate extends VerticleBase {
 
     /** When each connection arrived, the oldest first. */
     private final Map<NetSocket, Long> held = new LinkedHashMap<>();
+
+    /** The number of piped connections of each address. */
+    private final Map<String, Integer> piped = new HashMap<>();
 
     private @Nullable PollLoop loop;
     private Future<?> lookup = Future.succeededFuture();
@@ -140,24 +147,35 @@ final class MembershipGate extends VerticleBase {
         return address != null && admission.admits(address);
     }
 
+    /** Beyond the limit, the newest connection is refused, because the oldest is likely to be a live peer's. */
     private void pipe(NetSocket socket, NetClient client) {
+        String address = socket.remoteAddress().hostAddress();
+        if (piped.getOrDefault(address, 0) >= MAX_PER_ADDRESS) {
+            close(socket, "find out why that address keeps " + MAX_PER_ADDRESS + " connections open");
+            return;
+        }
+        piped.merge(address, 1, Integer::sum);
         var unused = client.connect(SocketAddress.inetSocketAddress(target))
                 .compose(hazelcast -> Future.any(socket.pipeTo(hazelcast), hazelcast.pipeTo(socket))
                         .eventually(hazelcast::close))
-                .eventually(socket::close);
+                .andThen(ended -> piped.computeIfPresent(address, (same, count) -> count == 1 ? null : count - 1))
+.eventually(socket::close);
     }
 
     private void refuse(NetSocket socket) {
-        if (held.remove(socket) == null) {
-            return;
+        if (held.remove(socket) != null) {
+            close(socket, "if that is an agent or a subscriber, add its address to fleet.allow");
         }
+    }
+
+    private void close(NetSocket socket, String remedy) {
         var unused = socket.close();
         refused++;
         if (clock.nanos() - nextLogNanos >= 0) {
             logger.atWarn()
                     .addKeyValue("address", socket.remoteAddress().hostAddress())
                     .addKeyValue("count", refused)
-                    .addKeyValue("remedy", "if that is an agent or a subscriber, add its address to fleet.allow")
+                    .addKeyValue("remedy", remedy)
                     .log("fleet_connection_refused");
             nextLogNanos = clock.nanos() + LOG_INTERVAL.toNanos();
             refused = 0;

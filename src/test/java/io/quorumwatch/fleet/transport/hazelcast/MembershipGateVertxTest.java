@@ -97,6 +97,29 @@ class MembershipGateVertxTest implements MembershipGate.Admission {
         assertThat(reached).isEmpty();
     }
 
+    @Test
+    void aListedAddressKeepsItsOldestConnectionsAndRegainsTheRoomOfClosedOnes() throws Exception {
+        listed = true;
+        known = true;
+        NetSocket peer = connect();
+        for (int i = 1; i < MembershipGate.MAX_PER_ADDRESS + 3; i++) {
+            var unused = connect();
+        }
+        time.eventually("the newest are closed", () -> {
+            assertThat(closed).hasValue(3);
+            assertThat(reached).hasSize(MembershipGate.MAX_PER_ADDRESS);
+        });
+        send(peer, "hello");
+        time.eventually("the first is still piped", () -> assertThat(String.join("", echoed)).isEqualTo("hello"));
+
+        time.await(reached.get(0).close());
+        time.eventually("the end is passed on", () -> assertThat(closed).hasValue(4));
+        time.eventually("another is admitted", () -> {
+            var unused = client.connect(port, loopback.getHostAddress());
+            assertThat(reached).hasSizeGreaterThan(MembershipGate.MAX_PER_ADDRESS);
+        });
+    }
+
     private NetSocket connect() throws Exception {
         return time.await(client.connect(port, loopback.getHostAddress())
                 .map(socket -> socket.handler(bytes -> echoed.add(bytes.toString()))
