@@ -151,6 +151,7 @@ final class Receivers {
                     && health.isMonitoring());
         }
         reach.update(this);
+        listener.undeliveredRisks(UndeliveredRisks.of(this));
         reportFailures();
     }
 

@@ -103,6 +103,7 @@ final class AgentParts {
                 DiscoverySettings.usual(),
                 clock,
                 state);
+        discovery.useFormerLeaders(new SplitBrainReports(outputs.clusterSnapshots()::verdicts, outputs.board()::open, outputs.selfReport()::isRiskUndelivered, clock::nanos));
         sources = new Sources(
                 profiles, state, () -> lifecycle.vertx().eventBus(), discovery.observing(selfMonitor), clock);
         outputs.metrics().include(new DetailCollector(sources.details()));

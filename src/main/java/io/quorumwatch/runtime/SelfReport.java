@@ -1,5 +1,6 @@
 package io.quorumwatch.runtime;
 
+import java.util.Set;
 import io.quorumwatch.metrics.DeliveryCollector;
 import java.util.function.Supplier;
 import io.quorumwatch.bus.HealthStatus;
@@ -35,6 +36,7 @@ final class SelfReport implements Journal.Listener, DeliveryListener {
     private volatile @Nullable String failedReload;
     private volatile @Nullable String unreviewedDeletion;
     private @Nullable String saveError;
+    private volatile Set<List<String>> undeliveredRisks = Set.of();
     private volatile Supplier<List<DeliveryCollector.Route>> routes = List::of;
     private volatile SortedMap<String, String> stalledRemovals = Collections.emptySortedMap();
 
@@ -108,6 +110,15 @@ final class SelfReport implements Journal.Listener, DeliveryListener {
 
     List<DeliveryCollector.Route> routes() {
         return routes.get();
+    }
+
+    @Override
+    public void undeliveredRisks(Set<List<String>> members) {
+        undeliveredRisks = members;
+    }
+
+    boolean isRiskUndelivered(String cluster, String member) {
+        return undeliveredRisks.contains(List.of(cluster, member));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import java.util.Set;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.metrics.DeliveryCollector;
@@ -15,6 +16,7 @@ final class ListenedAgent implements DeliveryListener {
     final Simulation world;
     final Dispatcher dispatcher;
     Supplier<List<DeliveryCollector.Route>> routes = List::of;
+    Set<List<String>> undeliveredRisks = Set.of();
 
     ListenedAgent(String... clusters) {
         world = new Simulation(1, clusters);
@@ -40,6 +42,11 @@ final class ListenedAgent implements DeliveryListener {
     @Override
     public void alertmanagerRoutes(Supplier<List<DeliveryCollector.Route>> source) {
         routes = source;
+    }
+
+    @Override
+    public void undeliveredRisks(Set<List<String>> members) {
+        undeliveredRisks = members;
     }
 
     @Override

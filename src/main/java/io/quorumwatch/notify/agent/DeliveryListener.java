@@ -1,5 +1,6 @@
 package io.quorumwatch.notify.agent;
 
+import java.util.Set;
 import io.quorumwatch.metrics.DeliveryCollector;
 import java.util.function.Supplier;
 import java.util.List;
@@ -20,6 +21,9 @@ public interface DeliveryListener {
 
     /** Hands over the source of which clusters' alerts reach an Alertmanager. It may be read from any thread. */
     default void alertmanagerRoutes(Supplier<List<DeliveryCollector.Route>> source) {}
+
+    /** Reports every second whose {@code split-brain-risk} still waits for a receiver, each as a cluster and a member. */
+    default void undeliveredRisks(Set<List<String>> members) {}
 
     /** Reports why the deliveries cannot be persisted, or null once that works again. */
     void storeFailing(@Nullable String error);

@@ -70,6 +70,7 @@ public final class MemberDiscovery extends VerticleBase {
     private @Nullable AgentConfig configured;
     private @Nullable Alarm batch;
     private volatile Consumer<Buffer> peers = message -> {};
+    private volatile FormerLeaders formerLeaders = FormerLeaders.UNREPORTED;
     private final DirectoryListings listings;
 
     /** The configured clusters with their discovered members, in the configured order. */
@@ -171,6 +172,11 @@ public final class MemberDiscovery extends VerticleBase {
                 new PollLoop(Timers.of(vertx), clock, RosterExpiry.INTERVAL, prune).start(RosterExpiry.INTERVAL));
     }
 
+    /** Lets the rosters release a former leader that needs no more watching. */
+    public void useFormerLeaders(FormerLeaders risks) {
+        formerLeaders = risks;
+    }
+
     /** Returns an observer that also passes every scrape to its cluster's roster. */
     public ScrapeObserver observing(ScrapeObserver next) {
         return new ScrapeObserver() {
@@ -194,7 +200,8 @@ public final class MemberDiscovery extends VerticleBase {
                 Roster roster = watched.sources().roster();
                 Roster.News news = roster.observe(watched.terms(), scrape, reading);
                 boolean failing = news == Roster.News.FAILURE;
-                if (news != Roster.News.NONE) {
+                boolean released = !reading.seen() && roster.review(scrape.member(), () -> formerLeaders.riskOf(name, reading.member()));
+                if (news != Roster.News.NONE || released) {
                     context.runOnContext(unused -> {
                         sourcesChanged(name);
                         if ((failing || !reading.seen()) && roster.isListed(scrape.member())) {

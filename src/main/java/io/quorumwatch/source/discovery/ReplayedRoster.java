@@ -20,6 +20,9 @@ public final class ReplayedRoster {
     /** Stands for TLS settings, which are not recorded. A replay opens no connection. */
     private static final Access WITH_TLS = new Access(null, null, null, null, "recorded", false);
 
+    /** The kind of source is not recorded. With this one, the roster keeps a silent leader for as long as the recorder did. */
+    private static final String ANY_SOURCE = "recorded";
+
     private final Roster roster = new Roster();
     private final MemberTerms terms;
     private final Map<String, Pod> pods = new HashMap<>();
@@ -32,11 +35,11 @@ public final class ReplayedRoster {
         this.terms = terms;
     }
 
-    /** Takes the next recorded inputs. Of the members that the recorder {@code watched}, only the pods are used. */
+    /** Takes the next recorded inputs. Of the members that the recorder {@code watched}, only the pods and the former leaders are used. */
     public void update(RosterInputs inputs, List<MemberConfig> watched) {
         Access access = inputs.tls() ? WITH_TLS : Access.PLAIN;
         DiscoverConfig discover =
-                new DiscoverConfig(List.of(), Path.of(""), null, "SRV", 0, access, false, inputs.memberList(), null);
+                new DiscoverConfig(List.of(), Path.of(""), ANY_SOURCE, "SRV", 0, access, false, inputs.memberList(), null);
         cluster = new ClusterConfig(
                 cluster.name(),
                 cluster.profile(),
@@ -48,6 +51,7 @@ public final class ReplayedRoster {
                 inputs.configured(),
                 discover);
         discovered = new Found(inputs.discovered(), List.of());
+        roster.keepLeadersAmong(watched);
         pods.clear();
         for (MemberConfig member : watched) {
             if (member.pod() != null) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.discovery;
 
+import java.util.function.Supplier;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.quorumwatch.bus.ClientCheck;
@@ -34,18 +35,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which members of one cluster are watched. The sources supply addresses; the cluster's member list, or else
  * {@code committee-size}, says who belongs. A voter that leaves its source therefore stays until the cluster can do without it. Pure;
- * only {@link #observe} may be called from other threads.
+ * only {@link #observe} and {@link #review} may be called from other threads.
  */
 final class Roster {
 
-    /** What survives a restart: the last member list, the discovered members, the ids by fingerprint of the address, the failed voters, and the fingerprints of {@link #leaders}. */
+    /** What survives a restart: the last member list, the discovered members, the ids by fingerprint of the address, the failed voters, the fingerprints of {@link #leaders}, and {@link #nodesUnderLeader}. */
     record State(
             List<Listed> list,
             List<Stored> members,
             Map<String, String> ids,
             @JsonSetter(nulls = Nulls.AS_EMPTY) List<Failure> failures,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) Set<String> leaders) {
-        static final State EMPTY = new State(List.of(), List.of(), Map.of(), List.of(), Set.of());
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Set<String> leaders,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, Integer> nodes) {
+        static final State EMPTY = new State(List.of(), List.of(), Map.of(), List.of(), Set.of(), Map.of());
     }
 
     record Stored(String name, String role, URI url) {}
@@ -70,9 +72,15 @@ final class Roster {
     /** When each member last responded as the leader. */
     private final Map<String, Instant> ledAt = new ConcurrentHashMap<>();
 
+    /** How many members were watched when each of the {@link #leaders} last led. */
+    private final Map<String, Integer> nodesUnderLeader = new ConcurrentHashMap<>();
+
+    /** The leaders for whose {@code split-brain-risk} someone has been paged. */
+    private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
     private List<Listed> list = List.of();
     private List<MemberConfig> discovered = List.of();
-    private List<MemberConfig> watched = List.of();
+    private volatile List<MemberConfig> watched = List.of();
     private boolean listConfirmed;
     private boolean incomplete = true;
 
@@ -85,6 +93,7 @@ final class Roster {
         }
         state.ids().forEach(ids::putIfAbsent);
         state.leaders().stream().filter(key -> !reports.containsKey(key)).forEach(leaders::add);
+        state.nodes().forEach(nodesUnderLeader::putIfAbsent);
         for (Failure failure : state.failures()) {
             if (!listConfirmed || !lists(state.list(), failure.voter().id())) {
                 // An agent that has handed the cluster over still has its last reports.
@@ -108,7 +117,7 @@ final class Roster {
                 .filter(member -> String.valueOf(member.metrics()).equals(member.displayUrl()))
                 .map(member -> new Stored(member.name(), member.role(), Objects.requireNonNull(member.metrics())))
                 .toList();
-        return new State(list, members, Map.copyOf(ids), losses.failures(), Set.copyOf(leaders));
+        return new State(list, members, Map.copyOf(ids), losses.failures(), Set.copyOf(leaders), Map.copyOf(nodesUnderLeader));
     }
 
     News observe(MemberTerms terms, Look scrape, MemberReading reading) {
@@ -129,12 +138,36 @@ final class Roster {
                 && !reading.signals().isTrue(SignalNames.STANDBY_LEADER)) {
             leaders.add(key);
             ledAt.put(key, reading.answeredAt());
+            reported.remove(key);
+            nodesUnderLeader.put(key, watched.size());
             return false;
         }
         List<ClientCheck> checks = reading.status().checks();
         boolean stopped = checks.stream().noneMatch(ClientCheck::passed)
                 && (reading.provesProcessGone() || wasRefusedSince(checks, ledAt.getOrDefault(key, Instant.MAX)));
         return (reading.seen() || stopped) && leaders.remove(key);
+    }
+
+    /**
+     * Takes the risk of a member that does not respond, and returns whether the members must be resolved again. If only an earlier agent saw it
+     * lead, and no risk is known, it has handed over in between.
+     */
+    boolean review(MemberConfig member, Supplier<FormerLeaders.Risk> risk) {
+        String key = key(member);
+        if (!leaders.contains(key) || reported.contains(key)) {
+            return false;
+        }
+        return switch (risk.get()) {
+            case NONE -> !ledAt.containsKey(key) && reports.values().stream().anyMatch(MemberReport::leads) && leaders.remove(key);
+            case UNREPORTED -> false;
+            case REPORTED -> reported.add(key);
+        };
+    }
+
+    /** Keeps no leader but these. */
+    void keepLeadersAmong(List<MemberConfig> members) {
+        Set<String> names = members.stream().map(MemberConfig::name).collect(Collectors.toSet());
+        watched.stream().filter(each -> !names.contains(each.name())).map(Roster::key).forEach(leaders::remove);
     }
 
     /** A host can go down so soon after its server has stopped that only a client check finds the port closed. */
@@ -208,6 +241,8 @@ final class Roster {
         Stream.of(ids, reports, ledAt).forEach(map -> map.keySet().retainAll(known));
         failing.retainAll(known);
         leaders.retainAll(known);
+        reported.retainAll(leaders);
+        nodesUnderLeader.keySet().retainAll(leaders);
         incomplete = !absent.isEmpty()
                 || watched.size() < Math.max(1, votes)
                 || all.members().stream().anyMatch(this::isDown);
@@ -262,12 +297,16 @@ final class Roster {
         return lists(report.list(), report.id()) && (list.isEmpty() || (report.hasLeader() && (continues || rebuilt)));
     }
 
-    /** An operator releases such a leader by a {@code committee-size} that the others reach. */
+    /**
+     * A scaling group also replaces a leader that is only cut off, so a replacement releases it only after its page. An operator releases it by a
+     * {@code committee-size} that the others reach.
+     */
     private Predicate<MemberConfig> keptLeaders(ClusterConfig cluster, Found present) {
         boolean keeps = Objects.requireNonNull(cluster.discover()).mayOmitRunningMembers()
                 && present.members().size() < cluster.parameters().committeeSize(Integer.MAX_VALUE);
         return member -> keeps
                 && leaders.contains(key(member))
+                && !(reported.contains(key(member)) && present.members().size() >= nodesUnderLeader.getOrDefault(key(member), 0))
                 && !reports.getOrDefault(key(member), MemberReport.DOWN).up();
     }
 

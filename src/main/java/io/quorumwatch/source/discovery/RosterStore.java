@@ -149,6 +149,8 @@ final class RosterStore {
                 .forEach(member -> members.put(member.name(), member));
         Map<String, String> ids = new HashMap<>(stored.ids());
         ids.putAll(current.ids());
+        Map<String, Integer> nodes = new HashMap<>(stored.nodes());
+        nodes.putAll(current.nodes());
         return new Roster.State(
                 stored.list(),
                 List.copyOf(members.values()),
@@ -157,7 +159,7 @@ final class RosterStore {
                         .distinct()
                         .toList(),
                 Stream.concat(stored.leaders().stream(), current.leaders().stream())
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()), nodes);
     }
 
     private StateFile<Roster.State> file(StateDirectory in, String key) {
@@ -193,7 +195,7 @@ final class RosterStore {
                 JSON.readerForMapOf(Roster.State.class).readValue(message.getBytes());
         rosters.replaceAll((key, state) -> authenticated
                 ? state
-                : new Roster.State(state.list(), List.of(), state.ids(), state.failures(), Set.of()));
+                : new Roster.State(state.list(), List.of(), state.ids(), state.failures(), Set.of(), Map.of()));
         rosters.forEach((key, state) -> {
             var unused = key.matches("[0-9a-f-]{36}") && !watched.contains(key) && save(key, state);
         });

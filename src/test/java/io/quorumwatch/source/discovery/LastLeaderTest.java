@@ -1,5 +1,9 @@
 package io.quorumwatch.source.discovery;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.time.Instant;
+import io.quorumwatch.source.discovery.FormerLeaders.Risk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.cli.replay.RecordedScrapes;
@@ -51,6 +55,60 @@ class LastLeaderTest {
                 new MemberConfig(
                         lost.name(), lost.role(), URI.create("http://10.9.9.9:8008/health"), lost.access(), null));
         assertThat(resolve("", replaced)).containsExactlyInAnyOrderElementsOf(replaced);
+    }
+
+    @Test
+    void aReplacementUnderAnotherNameReleasesItOnlyAfterItsPage() throws Exception {
+        MemberConfig lost = play("freeze-leader");
+        List<MemberConfig> replaced = List.of(
+                others.get(0),
+                others.get(1),
+                new MemberConfig("new", lost.role(), URI.create("http://10.9.9.9:8008/health"), lost.access(), null));
+
+        assertThat(roster.review(lost, () -> Risk.NONE)).as("before the failover").isFalse();
+        assertThat(roster.review(lost, () -> Risk.UNREPORTED)).isFalse();
+        assertThat(resolve("", replaced)).contains(lost);
+
+        restart(roster.state());
+        assertThat(roster.review(lost, () -> Risk.REPORTED)).isTrue();
+        assertThat(resolve("", others)).extracting(MemberConfig::name).contains(lost.name());
+        assertThat(resolve("", replaced)).containsExactlyInAnyOrderElementsOf(replaced);
+    }
+
+    @Test
+    void aPrimaryThatHandedOverWhileNoAgentRanIsNotKept() throws Exception {
+        MemberConfig former = play("freeze-leader");
+        restart(roster.state());
+        assertThat(resolve("", others)).hasSize(3);
+        assertThat(roster.review(former, () -> Risk.NONE)).as("while no other node leads").isFalse();
+
+        var unused = roster.observe(others.get(0), new MemberReport(true, null, true, true, List.of()), Instant.EPOCH, Instant.EPOCH);
+
+        assertThat(roster.review(former, () -> Risk.UNREPORTED)).isFalse();
+        assertThat(roster.review(former, () -> Risk.NONE)).isTrue();
+        assertThat(resolve("", others)).isEqualTo(others);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReplayKeepsThePrimaryIfTheRecorderDid(boolean kept) throws Exception {
+        MemberConfig lost = play("freeze-leader");
+        Path directory = Path.of("src/test/resources/recordings/patroni/freeze-leader");
+        ClusterConfig recorded = TestClusters.load(directory.resolve("quorumwatch.yaml")).get(0);
+        ReplayedRoster replayed = new ReplayedRoster(recorded, MemberLists.terms(Profiles.load(), recorded));
+        replayed.update(new RosterInputs(List.of(), all, null, false), all);
+        assertThat(replayed.resolve(Instant.EPOCH)).isEqualTo(all);
+        AtomicBoolean silent = new AtomicBoolean();
+        RecordedScrapes.play(directory, recorded, (scrape, reading) -> {
+            if (!silent.get()) {
+                replayed.observe(scrape, reading);
+                silent.set(reading.member().equals(lost.name()) && !reading.seen());
+            }
+        });
+
+        replayed.update(new RosterInputs(List.of(), others, null, false), kept ? all : others);
+
+        assertThat(replayed.resolve(Instant.EPOCH)).containsExactlyInAnyOrderElementsOf(kept ? all : others);
     }
 
     @Test
