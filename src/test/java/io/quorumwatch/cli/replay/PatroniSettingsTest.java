@@ -1,5 +1,7 @@
 package io.quorumwatch.cli.replay;
 
+import io.quorumwatch.question.Answers;
+import io.quorumwatch.question.Answer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -370,5 +372,15 @@ class PatroniSettingsTest {
 
     private static JsonResponse json(String fields) {
         return JsonResponse.of(200, ByteBuffer.wrap(("{" + fields.replace('\'', '"') + "}").getBytes(UTF_8)));
+    }
+
+    @Test
+    void withoutAWriteCheckTheAnswerStaysYesAndSaysThatWritesAreNotTested() {
+        run("'ttl': 30", "", STREAMING);
+
+        Answer service = new Answers(watch.snapshot(), now).all().get(0);
+
+        assertThat(service.state()).isEqualTo(Answer.State.YES);
+        assertThat(service.reasons()).containsExactly("writes are not tested");
     }
 }
