@@ -324,12 +324,14 @@ public final class MessageComposer {
 
     /** A firewall against the agent and a full listen queue look the same, so neither an outage nor its absence is claimed. */
     private boolean failsOnlyNewConnections() {
-        return summary.facts().has(Kind.KEPT_COMMITTING) && leading.cause().equals(Condition.CONNECTIONS_FAILING.key());
+        return !summary.facts().has(Kind.CERTIFICATE_REJECTED) && leading.cause().equals(Condition.CONNECTIONS_FAILING.key());
     }
 
     private String outageStart() {
-        if (failsOnlyNewConnections()) {
-            return "Writes have still committed meanwhile, but other new clients may fail too.";
+        if (failsOnlyNewConnections() && summary.service() == Service.NOT_SERVING) {
+            return summary.facts().has(Kind.KEPT_COMMITTING)
+                    ? "Writes have still committed meanwhile, but other new clients may fail too."
+                    : "Other new clients may fail too.";
         }
         String time = summary.facts().outageStart();
         if (time.isEmpty()) {
