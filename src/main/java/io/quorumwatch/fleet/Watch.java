@@ -1,5 +1,8 @@
 package io.quorumwatch.fleet;
 
+import io.quorumwatch.bus.UnknownReason;
+import io.quorumwatch.bus.Outage;
+import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -101,7 +104,7 @@ final class Watch {
                 now,
                 nanos);
         link(local.open(), shared);
-        boolean ready = local.evaluated()
+        boolean ready = (local.evaluated() && !repeatsInheritedOutage(local))
                 || (opinion != null && opinion.ready())
                 || nanos - startedNanos >= MAX_WARM_UP.plus(local.freshFor()).toNanos();
         opinion = new Opinion(
@@ -115,6 +118,23 @@ final class Watch {
                 partOf,
                 inherited,
                 local.checkpointed());
+    }
+
+    /**
+     * Whether the local incident still has the outage that it was started with, although no scrape here has confirmed it. The fleet may have
+     * ended that outage meanwhile, and would open it again.
+     */
+    private boolean repeatsInheritedOutage(Observation local) {
+        Incident open = local.open();
+        if (inherited == null || open == null) {
+            return false;
+        }
+        ComponentHealth service = local.health().components().get(open.watched() + "/service");
+        boolean unconfirmed = (service != null && UnknownReason.NOT_LOOKED_YET.word().equals(service.reason()))
+                || local.health().components().values().stream().allMatch(each -> each.status().healthy());
+        return unconfirmed
+                && open.conditions().stream()
+                        .anyMatch(each -> each.condition().equals(Outage.CONDITION) && each.firing() && !each.recovering());
     }
 
     private void link(@Nullable Incident open, @Nullable SharedIncident shared) {
