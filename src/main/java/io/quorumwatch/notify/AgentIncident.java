@@ -51,7 +51,7 @@ final class AgentIncident {
             Condition.JOURNAL_UNWRITABLE.key(),
             "Free disk space or fix the permissions of agent.journal-directory before you restart the agent.",
             Condition.MEMBER_LIMIT_EXCEEDED.key(),
-            "Raise agent.max-members and reload the agent, or move clusters to another agent. Until then, faults of those members go unnoticed.",
+            "Raise agent.max-members or the heap, whichever the message names, or move clusters to another agent. Until then, faults of those members go unnoticed.",
             Condition.CONFIG_RELOAD_FAILED.key(),
             "Run `quorumwatch check` on that file, correct the error and reload. Until then the previous configuration runs, and the agent may not start again.",
             Condition.GUARD_BYPASSED.key(),

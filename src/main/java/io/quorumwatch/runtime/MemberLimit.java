@@ -1,5 +1,7 @@
 package io.quorumwatch.runtime;
 
+import java.util.stream.IntStream;
+import io.quorumwatch.internal.HeapRoom;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
@@ -11,7 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies {@code agent.max-members}.
+ * Applies {@code agent.max-members}, and keeps discovery from adding more members than the heap can hold.
  *
  * <p>Members that are already monitored keep their place. A cluster's new members are admitted together or not at all, because quorum
  * computed from a part of a cluster would be wrong.
@@ -30,9 +32,9 @@ final class MemberLimit {
      */
     record Admission(AgentConfig config, @Nullable String problem) {}
 
-    static Admission admit(AgentConfig wanted, Map<String, ClusterConfig> monitored) {
+    static Admission admit(AgentConfig wanted, Map<String, ClusterConfig> monitored, long heapBytes) {
         int limit = wanted.agent().maxMembers();
-        if (wanted.memberCount() <= limit) {
+        if (wanted.memberCount() <= limit && !HeapRoom.isExhaustedBy(wanted.memberCount(), heapBytes)) {
             return new Admission(wanted, null);
         }
         int free = limit;
@@ -44,19 +46,30 @@ final class MemberLimit {
             admitted.add(reduced);
             free -= reduced.members().size();
         }
+        // Configured members are never refused for the heap, so those that are still to come have their room first.
+        int configured = IntStream.range(0, admitted.size())
+                .filter(i -> wanted.clusters().get(i).discover() == null)
+                .map(i -> wanted.clusters().get(i).members().size() - admitted.get(i).members().size())
+                .sum();
         List<String> refused = new ArrayList<>();
+        String bound = "agent.max-members is " + limit;
         for (int i = 0; i < admitted.size(); i++) {
             ClusterConfig cluster = wanted.clusters().get(i);
             int added = cluster.members().size() - admitted.get(i).members().size();
-            if (added <= free) {
+            boolean discovered = cluster.discover() != null;
+            configured -= discovered ? 0 : added;
+            if (added > free) {
+                refused.add(cluster.name());
+            } else if (discovered && added > 0 && HeapRoom.isExhaustedBy(Math.min(limit, limit - free + added + configured), heapBytes)) {
+                refused.add(cluster.name());
+                bound = "the heap is too small, and needs " + HeapRoom.options(Math.min(limit, wanted.memberCount()));
+            } else {
                 admitted.set(i, cluster);
                 free -= added;
-            } else {
-                refused.add(cluster.name());
             }
         }
         AgentConfig config = wanted.withClusters(admitted);
-        return new Admission(config, describe(wanted, config, refused));
+        return new Admission(config, refused.isEmpty() ? null : bound + "; " + describe(wanted, config, refused));
     }
 
     /** A cluster that does not grow keeps its share, so that a replaced member is never refused. */
@@ -75,7 +88,7 @@ final class MemberLimit {
 
     private static String describe(AgentConfig wanted, AgentConfig admitted, List<String> refused) {
         int named = Math.min(refused.size(), MAX_NAMED_CLUSTERS);
-        return "agent.max-members is " + wanted.agent().maxMembers() + "; not monitoring "
+        return "not monitoring "
                 + (wanted.memberCount() - admitted.memberCount()) + " of " + wanted.memberCount() + " members, in "
                 + String.join(", ", refused.subList(0, named))
                 + (refused.size() > named ? " and " + (refused.size() - named) + " more" : "");

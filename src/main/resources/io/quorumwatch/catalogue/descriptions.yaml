@@ -151,7 +151,7 @@ journal-unwritable: >-
   permissions.
 notifier-failing: A receiver has rejected a notification or failed three times in a row. /health/agent shows the receiver and the error.
 member-limit-exceeded: >-
-  More members are configured or discovered than agent.max-members allows. /health/agent/members names the affected clusters. Raise the
+  More members are configured or discovered than agent.max-members or the heap allows. /health/agent/members names the affected clusters. Raise the
   limit and reload, or move clusters to another agent.
 guard-bypassed: >-
   In the last ten minutes, a serving pod was deleted without a review, or the webhook was called with a wrong token. /health/agent/guard

@@ -1,5 +1,9 @@
 package io.quorumwatch.runtime;
 
+import io.quorumwatch.config.discovery.DiscoverConfig;
+import java.nio.file.Path;
+import java.util.stream.LongStream;
+import io.quorumwatch.internal.HeapRoom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.config.AgentConfig;
@@ -22,6 +26,7 @@ class MemberLimitTest {
 
     private Map<String, ClusterConfig> monitored = Map.of();
     private @Nullable String problem;
+    private long heapBytes = 1L << 30;
 
     @Test
     void admitsExactlyTheLimit() {
@@ -60,6 +65,38 @@ class MemberLimitTest {
         assertThat(admit(4, "abc", "def")).containsExactly("abc", "");
     }
 
+    @Test
+    void theHeapLimitsOnlyWhatDiscoveryAdds() {
+        heapBytes = LongStream.iterate(0, bytes -> bytes + 1024)
+                .filter(bytes -> !HeapRoom.isExhaustedBy(5, bytes))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(admit(100, "ABC", "DE", "fgh")).containsExactly("", "DE", "fgh");
+        assertThat(problem).startsWith("the heap is too small, and needs -Xmx").endsWith("3 of 8 members, in c0");
+
+        assertThat(admit(100, "DE", "DX", "fghijkl")).containsExactly("", "DX", "fghijkl");
+        assertThat(admit(100, "abcdefgh")).containsExactly("abcdefgh");
+        assertThat(problem).isNull();
+    }
+
+    /** A cluster in capitals is discovered. */
+    private static ClusterConfig cluster(String name, String members) {
+        ClusterConfig cluster = TestClusters.of(name, "etcd", Map.of(), members.split("", 0));
+        DiscoverConfig file = new DiscoverConfig(
+                List.of("targets.json"), Path.of(""), null, "SRV", 0, MemberConfig.Access.PLAIN, false, null, null);
+        return new ClusterConfig(
+                name,
+                cluster.profile(),
+                cluster.pollEvery(),
+                cluster.scrapeTimeout(),
+                cluster.critical(),
+                cluster.parameters(),
+                cluster.thresholds(),
+                cluster.members(),
+                Character.isUpperCase(members.charAt(0)) ? file : null);
+    }
+
     /** Each string is a cluster and each letter a member. */
     private List<String> admit(int limit, String... clusters) {
         AgentConfig wanted = Records.agentConfig(
@@ -67,9 +104,9 @@ class MemberLimitTest {
                 HttpSettings.DISABLED,
                 new NotifySettings(List.of(), List.of()),
                 IntStream.range(0, clusters.length)
-                        .mapToObj(i -> TestClusters.of("c" + i, "etcd", Map.of(), clusters[i].split("")))
+                        .mapToObj(i -> cluster("c" + i, clusters[i]))
                         .toList());
-        MemberLimit.Admission admission = MemberLimit.admit(wanted, monitored);
+        MemberLimit.Admission admission = MemberLimit.admit(wanted, monitored, heapBytes);
         List<ClusterConfig> admitted = admission.config().clusters();
         monitored = admitted.stream().collect(Collectors.toMap(ClusterConfig::name, cluster -> cluster));
         problem = admission.problem();
