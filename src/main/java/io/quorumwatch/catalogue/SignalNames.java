@@ -47,6 +47,9 @@ public final class SignalNames {
     /** The member leads a cluster that replicates from another, so it accepts no writes. */
     public static final String STANDBY_LEADER = "standby-leader";
 
+    /** True on a replica that may be delayed on purpose. */
+    public static final String REPLAY_MAY_WAIT = "replay-may-wait";
+
     private SignalNames() {}
 
     /** The signal that accompanies a {@code mostly-failing} one, and stays 1 until attempts succeed again. */

@@ -1,5 +1,6 @@
 package io.quorumwatch.state;
 
+import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
@@ -19,7 +20,6 @@ record ReplayStalls(Map<String, Replay> replicas) {
     private static final Duration LASTING = Duration.ofSeconds(40);
 
     private static final String REPLAYED = "replayed-position";
-    private static final String MAY_WAIT = "replay-may-wait";
 
     /**
      * Where replay stands.
@@ -64,6 +64,6 @@ record ReplayStalls(Map<String, Replay> replicas) {
         return since != null
                 && !now.isBefore(since.plus(LASTING))
                 && !signals.isTrue(Signal.LEADS)
-                && !signals.isTrue(MAY_WAIT);
+                && !signals.isTrue(SignalNames.REPLAY_MAY_WAIT);
     }
 }

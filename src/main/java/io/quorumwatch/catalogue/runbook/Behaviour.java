@@ -10,6 +10,8 @@ public enum Behaviour implements Word {
     ABSENCE(Target.FINDING),
     /** It fires on every member that has just started. */
     FOLLOWS_START(Target.CONDITION),
+    /** It fires on a replica that is delayed on purpose or fed from an archive, which may never be promoted. */
+    FOLLOWS_DELAY(Target.CONDITION),
     /** A second leader can have started a cluster of its own, so that being the later one means nothing. */
     SEPARATE_CLUSTER(Target.CONDITION),
     /** Two sides accept writes, and whichever of them stops is fenced. */

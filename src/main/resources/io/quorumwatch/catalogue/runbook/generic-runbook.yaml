@@ -15,6 +15,7 @@ behaviours:
   chore: [token-expiring, database-fragmented]
   absence: [node-sealed, member-starting, member-stopping]
   follows-start: [node-sealed]
+  follows-delay: [replica-not-streaming]
   separate-cluster: [own-cluster]
   two-leaders: [split-brain]
   leads-without-data: [empty-leader]
