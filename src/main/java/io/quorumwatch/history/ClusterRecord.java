@@ -1,5 +1,7 @@
 package io.quorumwatch.history;
 
+import io.quorumwatch.catalogue.DroppedVoter;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.quorumwatch.catalogue.StoredPosition;
@@ -20,12 +22,14 @@ import org.jspecify.annotations.Nullable;
  * @param addresses what identifies the cluster under another name; empty if this agent has never had it configured
  * @param members as this agent last saw them; null if it has not, or the profile has no recovery plans
  * @param position what its ledger last knew; null if it has known nothing
+ * @param dropped the voters that must not start on their old data
  */
 record ClusterRecord(
         Set<String> addresses,
         List<Observation> observations,
         @JsonSetter(nulls = Nulls.SET) @Nullable LastKnownMembers members,
-        @JsonSetter(nulls = Nulls.SET) @Nullable StoredPosition position) {
+        @JsonSetter(nulls = Nulls.SET) @Nullable StoredPosition position,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DroppedVoter> dropped) {
 
     static final ClusterRecord EMPTY = new ClusterRecord(Set.of(), List.of());
 
@@ -37,10 +41,11 @@ record ClusterRecord(
     ClusterRecord {
         addresses = Set.copyOf(addresses);
         observations = List.copyOf(observations);
+        dropped = List.copyOf(dropped);
     }
 
     ClusterRecord(Set<String> addresses, List<Observation> observations) {
-        this(addresses, observations, null, null);
+        this(addresses, observations, null, null, List.of());
     }
 
     /** A record without a ledger has the positions of its recovery plans, which can include uncommitted entries. */
@@ -69,7 +74,7 @@ record ClusterRecord(
         Stream<Observation> others =
                 observations.stream().filter(known -> !known.id().equals(added.id()));
         return new ClusterRecord(
-                addresses, Stream.concat(others, Stream.of(added)).toList(), members, position);
+                addresses, Stream.concat(others, Stream.of(added)).toList(), members, position, dropped);
     }
 
     /** An observation expires only once later ones cover the whole retention, so a wrong clock deletes nothing. */
@@ -89,7 +94,7 @@ record ClusterRecord(
             kept.add(each);
             covered = covered.plus(each.times(Span.Kind.SERVING)).plus(each.times(Span.Kind.DOWN));
         }
-        return new ClusterRecord(addresses, kept, members, position);
+        return new ClusterRecord(addresses, kept, members, position, dropped);
     }
 
     /** Without the periods and events that were over by this time. */
@@ -100,7 +105,6 @@ record ClusterRecord(
                         .filter(each -> each.end() > millis)
                         .map(each -> each.after(millis))
                         .toList(),
-                members,
-                position);
+                members, position, dropped);
     }
 }

@@ -1,5 +1,7 @@
 package io.quorumwatch.history;
 
+import io.quorumwatch.catalogue.DroppedVoter;
+import java.util.Collections;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.recovery.LastKnownMembers;
@@ -93,7 +95,7 @@ public final class ClusterRecords {
     synchronized void rememberPosition(String cluster, @Nullable StoredPosition position) {
         ClusterRecord known = record(cluster);
         if (position != null) {
-            records.put(cluster, new ClusterRecord(known.addresses(), known.observations(), known.members(), position));
+            records.put(cluster, new ClusterRecord(known.addresses(), known.observations(), known.members(), position, known.dropped()));
             StoredPosition before = known.position();
             boolean risen = before != null
                     && position.position() >= before.position()
@@ -102,12 +104,32 @@ public final class ClusterRecords {
         }
     }
 
+    /** The voters that were dropped from the cluster at these addresses. */
+    public synchronized List<DroppedVoter> droppedVoters(String cluster, Set<String> addresses) {
+        ClusterRecord known = record(cluster);
+        return Collections.disjoint(known.addresses(), addresses) ? List.of() : known.dropped();
+    }
+
+    synchronized void rememberDropped(String cluster, List<DroppedVoter> dropped) {
+        ClusterRecord known = record(cluster);
+        if (!known.dropped().equals(dropped)) {
+            records.put(cluster, new ClusterRecord(known.addresses(), known.observations(), known.members(), known.position(), dropped));
+            revision++;
+        }
+    }
+
     /** New positions alone cause no save. */
     synchronized void remember(String cluster, @Nullable LastKnownMembers members) {
         ClusterRecord known = record(cluster);
         if (members != null) {
-            records.put(cluster, new ClusterRecord(known.addresses(), known.observations(), members, known.position()));
+            records.put(cluster, new ClusterRecord(known.addresses(), known.observations(), members, known.position(), known.dropped()));
             revision += members.differsFrom(known.members()) ? 1 : 0;
+        }
+    }
+
+    private void addDropped(String cluster, ClusterRecord earlier) {
+        if (record(cluster).dropped().isEmpty()) {
+            rememberDropped(cluster, earlier.dropped());
         }
     }
 
@@ -148,6 +170,7 @@ public final class ClusterRecords {
             if (renamed != null) {
                 renamed.observations().forEach(each -> add(present, each));
                 rememberIfNewer(present, renamed.members());
+                addDropped(present, renamed);
             }
         });
         addresses.forEach(this::identify);
@@ -158,7 +181,7 @@ public final class ClusterRecords {
     private void identify(String cluster, Set<String> addresses) {
         ClusterRecord known = record(cluster);
         if (!known.addresses().equals(addresses)) {
-            records.put(cluster, new ClusterRecord(addresses, known.observations(), known.members(), known.position()));
+            records.put(cluster, new ClusterRecord(addresses, known.observations(), known.members(), known.position(), known.dropped()));
             revision++;
         }
     }
@@ -198,7 +221,7 @@ public final class ClusterRecords {
 
     /** Forgets all that was observed. */
     synchronized void clear() {
-        records.replaceAll((cluster, known) -> new ClusterRecord(known.addresses(), List.of(), null, null));
+        records.replaceAll((cluster, known) -> new ClusterRecord(known.addresses(), List.of()));
         changedAt.clear();
         positionsAtStart.clear();
         revision++;
@@ -230,6 +253,7 @@ public final class ClusterRecords {
         stored.forEach((cluster, restored) -> {
             restored.observations().forEach(each -> add(cluster, each));
             rememberIfNewer(cluster, restored.members());
+            addDropped(cluster, restored);
             if (record(cluster).position() == null) {
                 rememberPosition(cluster, restored.position());
             }

@@ -100,6 +100,7 @@ public final class HistoryRecorder extends VerticleBase {
             if (cluster.looked() && !(state.equals(remembered.put(name, state)) && state.isSteady(now))) {
                 records.remember(name, LastKnownMembers.next(records.members(name), state, now));
                 records.rememberPosition(name, state.ledger().toStore());
+                records.rememberDropped(name, state.droppedVoters().toStore());
             }
         });
         remembered.keySet().retainAll(taken.keySet());

@@ -1,5 +1,7 @@
 package io.quorumwatch.runtime;
 
+import io.quorumwatch.incident.journal.ClusterMemory;
+import java.time.Instant;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumwatch.backup.BackupTracker;
 import io.quorumwatch.backup.BackupWatchers;
@@ -89,6 +91,8 @@ final class AgentParts {
         WatchPlans plans = new WatchPlans(profiles, registered, config.http().enabled() || transport != null);
         watchers = new Watchers(clock, ConcernRules.ALL, ConcernRules.universes(List.of()));
         outputs = new Outputs(config, state, plans, registry, watchers.self(), transport, clock);
+        watchers.useDroppedVoters(plan -> outputs.history().records()
+                .droppedVoters(plan.watched(), ClusterMemory.of(plan, Instant.MIN, null, List.of()).addresses()));
         for (Deployable verticle : watchers.verticles()) {
             if (verticle instanceof ConcernWatcher watcher) {
                 watcher.useBarrier(outputs.barrier());

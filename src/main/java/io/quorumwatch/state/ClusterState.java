@@ -1,5 +1,6 @@
 package io.quorumwatch.state;
 
+import io.quorumwatch.catalogue.DroppedVoter;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Limit;
@@ -241,6 +242,11 @@ public final class ClusterState {
                 droppedVoters,
                 sharedIds,
                 data);
+    }
+
+    /** The state before the first reading, with the voters that an earlier agent has seen dropped. */
+    static ClusterState initial(WatchPlan plan, List<DroppedVoter> dropped) {
+        return unscraped(plan, LeaderHistory.NONE, ServiceHistory.NONE, DroppedVoters.restored(dropped), DataLedger.EMPTY);
     }
 
     /** Drops everything that has a timestamp. */

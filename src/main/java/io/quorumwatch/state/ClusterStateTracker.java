@@ -1,5 +1,7 @@
 package io.quorumwatch.state;
 
+import java.util.function.Function;
+import io.quorumwatch.catalogue.DroppedVoter;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.MemberReading;
@@ -37,6 +39,7 @@ public final class ClusterStateTracker extends VerticleBase {
     private Instant lastJump = Instant.MIN;
     private Map<String, List<Approval>> approvals = Map.of();
     private List<Maintenance> windows = List.of();
+    private Function<WatchPlan, List<DroppedVoter>> droppedVoters = plan -> List.of();
 
     public ClusterStateTracker(AgentClock clock) {
         this.clock = clock;
@@ -52,6 +55,11 @@ public final class ClusterStateTracker extends VerticleBase {
                         .completion(),
                 LocalChannel.WINDOWS.subscribe(bus, all -> windows = all).completion(),
                 LocalChannel.FINDINGS.subscribe(bus, this::useFindings).completion());
+    }
+
+    /** Sets where a newly tracked cluster finds the voters that an earlier agent has seen dropped. Call before deployment. */
+    public void useDroppedVoters(Function<WatchPlan, List<DroppedVoter>> stored) {
+        droppedVoters = stored;
     }
 
     private void useFindings(ServiceFindings.Update update) {
@@ -103,7 +111,7 @@ public final class ClusterStateTracker extends VerticleBase {
         private ServiceFindings findings = ServiceFindings.NONE;
 
         Tracked(WatchPlan plan) {
-            state = ClusterState.initial(plan);
+            state = ClusterState.initial(plan, droppedVoters.apply(plan));
             rounds = new RoundPublisher(
                     Timers.of(vertx), clock, LocalChannel.states(plan.watched()).publisher(vertx.eventBus()));
             readings = vertx.eventBus()

@@ -1,5 +1,7 @@
 package io.quorumwatch.state;
 
+import java.util.Objects;
+import io.quorumwatch.catalogue.DroppedVoter;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.Signal;
 import java.util.HashMap;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * which they can elect a leader. Separate removals never add up, because a majority has stored each of them. Immutable.
  *
  * <p>Two removals between consecutive reads of the list look like one change. Patroni is exempt, because its nodes do not vote. The change raises
- * no alert, but an open incident withdraws its step to start these voters, and keeps their refusal across a restart of the agent.
+ * no alert, but an open incident withdraws its step to start these voters. The cluster's record keeps them across a restart of the agent.
  */
 public final class DroppedVoters {
 
@@ -41,6 +43,30 @@ public final class DroppedVoters {
         this.ofEmptyLeader = ofEmptyLeader;
     }
 
+    /** Continues from what an earlier agent has {@linkplain #toStore stored}. */
+    static DroppedVoters restored(List<DroppedVoter> stored) {
+        Map<String, Peer> entries = new HashMap<>();
+        Set<String> names = new HashSet<>();
+        for (DroppedVoter each : stored) {
+            names.add(each.member());
+            if (!each.id().isEmpty()) {
+                entries.put(each.member(), new Peer(each.id(), each.member(), false, each.peerUrl().isEmpty() ? null : each.peerUrl()));
+            }
+        }
+        return new DroppedVoters(List.of(), entries, names, false);
+    }
+
+    /** What to keep for the next agent. */
+    public List<DroppedVoter> toStore() {
+        return dropped.stream()
+                .filter(this::contains)
+                .sorted()
+                .map(name -> Optional.ofNullable(entries.get(name))
+                        .map(entry -> new DroppedVoter(name, entry.id(), Objects.requireNonNullElse(entry.peerUrl(), "")))
+                        .orElseGet(() -> new DroppedVoter(name, "", "")))
+                .toList();
+    }
+
     /** Whether the member is one of them, and has not been listed since. */
     public boolean contains(String member) {
         return !ofEmptyLeader && dropped.contains(member);
@@ -64,7 +90,7 @@ public final class DroppedVoters {
     /** Only a leader changes the list, because any other member may report an outdated one. */
     DroppedVoters with(List<ObservedMember> members, Membership membership) {
         List<Peer> next = membership.listAmong(members);
-        if (next == null || next.isEmpty() || !(list.isEmpty() || isOfLeader(next, members))) {
+        if (next == null || next.isEmpty() || !((list.isEmpty() && dropped.isEmpty()) || isOfLeader(next, members))) {
             return this;
         }
         Map<String, Peer> known = new HashMap<>(entries);

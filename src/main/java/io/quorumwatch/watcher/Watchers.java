@@ -1,5 +1,6 @@
 package io.quorumwatch.watcher;
 
+import io.quorumwatch.catalogue.DroppedVoter;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.internal.time.AgentClock;
@@ -81,6 +82,11 @@ public final class Watchers {
                         .map(watcher -> watcher.resume(standing, until))
                         .toList())
                 .mapEmpty();
+    }
+
+    /** See {@link ClusterStateTracker#useDroppedVoters}. */
+    public void useDroppedVoters(Function<WatchPlan, List<DroppedVoter>> stored) {
+        tracker.useDroppedVoters(stored);
     }
 
     /** Evaluates exactly these clusters from now on; see {@link ClusterStateTracker#watch}. */

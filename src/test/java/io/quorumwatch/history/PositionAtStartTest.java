@@ -36,7 +36,7 @@ class PositionAtStartTest {
     @Test
     void isAsOldAsThePositionAlthoughAnotherAgentHasWatchedSince() {
         ClusterRecord shared = new ClusterRecord(
-                stored.addresses(), servedFor(Duration.ofHours(1)).observations(), null, stored.position());
+                stored.addresses(), servedFor(Duration.ofHours(1)).observations(), null, stored.position(), List.of());
 
         assertThat(PositionAtStart.of(shared).orElseThrow().appliesTo(stored.addresses(), shared))
                 .isFalse();

@@ -1,5 +1,6 @@
 package io.quorumwatch.history;
 
+import io.quorumwatch.catalogue.DroppedVoter;
 import static io.quorumwatch.history.SampledCluster.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -62,6 +63,21 @@ class RecordFileTest {
         after.configure(Map.of("store", Set.of("m0")), Map.of("kv", "store"));
 
         assertThat(after.members("store")).isEqualTo(members);
+    }
+
+    @Test
+    void droppedVotersOutlastARestartAndARenameButNotAMoveToOtherServers() throws IOException {
+        List<DroppedVoter> dropped = List.of(new DroppedVoter("m1", "a1", "http://m1:2380"), new DroppedVoter("m2", "", ""));
+        ClusterRecords before = new ClusterRecords();
+        before.configure(Map.of("kv", Set.of("m0")), Map.of());
+        before.rememberDropped("kv", dropped);
+        new RecordFile(StateDirectories.of(directory), before).saveChanges();
+
+        new RecordFile(StateDirectories.of(directory), restored).restore();
+        restored.configure(Map.of("store", Set.of("m0")), Map.of("kv", "store"));
+
+        assertThat(restored.droppedVoters("store", Set.of("m0"))).isEqualTo(dropped);
+        assertThat(restored.droppedVoters("store", Set.of("other"))).isEmpty();
     }
 
     @Test

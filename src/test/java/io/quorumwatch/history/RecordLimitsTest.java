@@ -45,7 +45,7 @@ class RecordLimitsTest {
         records.configure(Map.of("kv", Set.of("m0")), Map.of());
         records.remember("kv", members(START.plusSeconds(60)));
 
-        records.restore(Map.of("kv", new ClusterRecord(Set.of("m0"), List.of(), members(START), null)));
+        records.restore(Map.of("kv", new ClusterRecord(Set.of("m0"), List.of(), members(START), null, List.of())));
 
         assertThat(records.members("kv")).isEqualTo(members(START.plusSeconds(60)));
         assertThat(records.awaitsConfiguration()).isTrue();

@@ -35,6 +35,21 @@ class DroppedVotersTest {
     }
 
     @Test
+    void aRestartedAgentRemembersThemUntilALeaderListsThem() {
+        watch("etcd");
+        lists(true, voter("a"));
+
+        state = ClusterState.initial(state.plan(), state.droppedVoters().toStore());
+        assertThat(dropped()).containsExactly("b", "c");
+        lists(false, voter("a"), voter("b"), voter("c"));
+        lists(true, voter("a"));
+        assertThat(dropped()).containsExactly("b", "c");
+
+        lists(true, voter("a"), new Peer("new-id", "", true, "http://b:2380"));
+        assertThat(dropped()).containsExactly("c");
+    }
+
+    @Test
     void removalsDoNotAddUp() {
         watch("etcd");
         lists(true, voter("a"), voter("b"));

@@ -1,5 +1,6 @@
 package io.quorumwatch.cli.replay;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import io.quorumwatch.question.Answers;
 import io.quorumwatch.question.Answer;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -102,6 +103,23 @@ class PatroniSettingsTest {
                 Objects.requireNonNull(watch.clusterState().member("a")).signals();
         assertThat(signals.get("commits-locally")).isEqualTo(local);
         assertThat(signals.get("commits-await-replay")).isEqualTo(awaitsReplay);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReplicaThatDoesNotStreamBlocksNoRestartIfItMayNeverLead(boolean nofailover) {
+        watch = watch("a", "b", "c");
+        String replica = "'role': 'replica', 'xlog': {'received_location': 9, 'replayed_location': 9}, ";
+        for (int second = 0; second < 120; second++) {
+            now = now.plusSeconds(1);
+            scrape("a", "", "'role': 'primary', 'xlog': {'location': 9}, 'patroni': {'name': 'a'}, 'replication': [" + standby("b", "async") + "]");
+            scrape("b", "", replica + STREAMING);
+            scrape("c", "", replica + "'replication_state': 'in archive recovery', 'patroni': {'name': 'c', 'version': '4.0.0'}, 'tags': {'nofailover': " + nofailover + "}");
+        }
+
+        assertThat(watch.snapshot().verdicts()).anyMatch(each -> each.condition().equals("replica-not-streaming") && each.firing());
+        assertThat(advice("a").safe()).as(advice("a").message()).isEqualTo(nofailover);
+        assertThat(advice("b").safe()).as(advice("b").message()).isEqualTo(nofailover);
     }
 
     private VirtualWatch watch(String... nodes) {
