@@ -307,6 +307,7 @@ final class StatusCommand implements Callable<Integer> {
             case "leader-unknown" -> "it is not known yet which member leads";
             case "member-hidden" -> "a member does not respond, but may be running";
             case "cannot-see" -> "the agent cannot see enough members";
+            case "store-down" -> "its store is down, so it may not be serving";
             case "unconfirmed" -> "it served until a moment ago; an election may be under way";
             case "booting" -> "the members are starting";
             case "no-leader" -> "not serving: no leader has a quorum";

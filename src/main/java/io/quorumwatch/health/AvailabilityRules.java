@@ -73,7 +73,7 @@ final class AvailabilityRules {
         Verdict stall = table.verdict(Condition.ROUND_STALL.key(), null);
         RoundFigures rounds =
                 stall == null || stall.state() == VerdictState.UNKNOWN ? null : RoundFigures.of(stall.evidence());
-        return new ServiceFindings(outage, doubt, rounds == null ? null : rounds.lastAt());
+        return new ServiceFindings(outage, doubt, rounds == null ? null : rounds.lastAt(), false);
     }
 
     private static Stream<Verdict> active(VerdictTable table, HealthPolicy policy, Predicate<String> conditions) {

@@ -21,7 +21,7 @@ import io.quorumwatch.health.HealthPolicy;
 import io.quorumwatch.incident.diagnosis.Headlines;
 import io.quorumwatch.incident.diagnosis.ProcessFacts;
 import io.quorumwatch.internal.time.Instants;
-import io.quorumwatch.restart.StoreDoubt;
+import io.quorumwatch.state.StoreDependence;
 import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
@@ -143,7 +143,7 @@ final class IncidentFacts {
 
     private IncidentFact startOf(ServiceTimeline.Period outage) {
         boolean mayBeEarlier = state.timeline().wasUnseenBefore(outage)
-                || (StoreDoubt.hidesStoreOutage(state)
+                || (StoreDependence.hidesStoreOutage(state)
                         && state.plan().cluster().options().writeCheck() == null);
         return new IncidentFact(
                 Kind.OUTAGE,

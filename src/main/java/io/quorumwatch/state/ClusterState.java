@@ -151,6 +151,7 @@ public final class ClusterState {
         serving = served;
         service = before.service.with(this, at);
         boolean routine = repeats
+                && findings.storeDown() == before.findings.storeDown()
                 && service.service().equals(before.service.service())
                 && timeline().kind() == before.timeline().kind()
                 && served.get(position)

@@ -1,5 +1,8 @@
 package io.quorumwatch.state;
 
+import io.quorumwatch.catalogue.Stores;
+import io.quorumwatch.bus.ComponentHealth;
+import io.quorumwatch.bus.HealthReport;
 import java.util.function.Function;
 import io.quorumwatch.catalogue.DroppedVoter;
 import io.quorumwatch.bus.Addresses;
@@ -39,6 +42,10 @@ public final class ClusterStateTracker extends VerticleBase {
     private Instant lastJump = Instant.MIN;
     private Map<String, List<Approval>> approvals = Map.of();
     private List<Maintenance> windows = List.of();
+
+    /** Of the latest health report, which in a fleet includes the stores that other agents watch. */
+    private Map<String, ComponentHealth> components = Map.of();
+
     private Function<WatchPlan, List<DroppedVoter>> droppedVoters = plan -> List.of();
 
     public ClusterStateTracker(AgentClock clock) {
@@ -54,7 +61,13 @@ public final class ClusterStateTracker extends VerticleBase {
                                 bus, all -> approvals = all.stream().collect(Collectors.groupingBy(Approval::cluster)))
                         .completion(),
                 LocalChannel.WINDOWS.subscribe(bus, all -> windows = all).completion(),
-                LocalChannel.FINDINGS.subscribe(bus, this::useFindings).completion());
+                LocalChannel.FINDINGS.subscribe(bus, this::useFindings).completion(),
+                bus.localConsumer(Addresses.HEALTH, message -> {
+                            if (message.body() instanceof HealthReport report) {
+                                components = report.components();
+                            }
+                        })
+                        .completion());
     }
 
     /** Sets where a newly tracked cluster finds the voters that an earlier agent has seen dropped. Call before deployment. */
@@ -90,6 +103,12 @@ public final class ClusterStateTracker extends VerticleBase {
                             .toList())
                     .mapEmpty();
         });
+    }
+
+    private boolean isStoreDown(WatchPlan plan) {
+        String store = Stores.of(plan);
+        ComponentHealth service = store == null ? null : components.get(store + "/service");
+        return service != null && Service.isFailure(service.reason());
     }
 
     /** Timestamps from before a jump of the wall clock cannot be compared with later ones. */
@@ -132,7 +151,7 @@ public final class ClusterStateTracker extends VerticleBase {
                     && at.isBefore(now.plus(PauseDetector.JUMP))) {
                 ClusterState before = state;
                 state = before.with(
-                        reading, approvals.getOrDefault(before.plan().watched(), List.of()), findings, windows);
+                        reading, approvals.getOrDefault(before.plan().watched(), List.of()), findings.withStoreDown(isStoreDown(before.plan())), windows);
                 rounds.accept(before, state);
                 serving.accept(before, state);
             }

@@ -44,6 +44,8 @@ public record Service(@Nullable Reason reason, @Nullable Instant since) {
         WRITES_FAILING(true),
         /** Every member fails its clients, or the leader cannot commit. */
         MEMBERS_FAILING(true),
+        /** Its members look healthy, but the store that they need is proven down. */
+        STORE_DOWN(false),
         /** The only member in view hears neither a leader nor a majority. */
         MEMBER_CUT_OFF(false),
         /** The only member in view applies entries late, or not at all. */
@@ -63,7 +65,7 @@ public record Service(@Nullable Reason reason, @Nullable Instant since) {
 
         /** Whether members that the agent does not see may serve. */
         boolean isUnseen() {
-            return !provesOutage && this != UNCONFIRMED && this != NOT_SCRAPED && this != STALE;
+            return !provesOutage && this != UNCONFIRMED && this != NOT_SCRAPED && this != STALE && this != STORE_DOWN;
         }
 
         @Override

@@ -15,13 +15,18 @@ import org.jspecify.annotations.Nullable;
  * @param outage the oldest verdict that means that the cluster does not serve, whatever its members show; else that of a split; or null
  * @param doubt the oldest verdict that means that the cluster may not serve, although its members seem to; or null
  * @param lastRoundAt when the latest round was finalized, by counters or logs; null unless rounds can be seen
+ * @param storeDown whether the cluster names a store that is proven not to serve
  */
 public record ServiceFindings(
         @Nullable Verdict outage,
         @Nullable Verdict doubt,
-        @Nullable Instant lastRoundAt) {
+        @Nullable Instant lastRoundAt, boolean storeDown) {
 
-    public static final ServiceFindings NONE = new ServiceFindings(null, null, null);
+    public static final ServiceFindings NONE = new ServiceFindings(null, null, null, false);
+
+    public ServiceFindings withStoreDown(boolean down) {
+        return down == storeDown ? this : new ServiceFindings(outage, doubt, lastRoundAt, down);
+    }
 
     /** The findings about one cluster, as a message. */
     public record Update(String cluster, ServiceFindings findings) {}
