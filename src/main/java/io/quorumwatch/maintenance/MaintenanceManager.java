@@ -1,5 +1,6 @@
 package io.quorumwatch.maintenance;
 
+import java.util.function.Predicate;
 import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
@@ -55,6 +56,7 @@ public final class MaintenanceManager extends VerticleBase {
     private record Settings(List<Window> windows, Map<String, Set<String>> members, HttpSettings http) {}
 
     private final ClockSteps steps = new ClockSteps();
+    private final ForeignWindows foreign = new ForeignWindows();
     private final WindowStore store;
     private final Reservations reservations;
     private final @Nullable FleetTransport transport;
@@ -117,6 +119,11 @@ public final class MaintenanceManager extends VerticleBase {
         fleetClusters = clusters;
     }
 
+    /** Sets the test of whether another agent has a cluster configured differently. Call before deployment. */
+    public void useDisputes(Predicate<String> isDisputed) {
+        foreign.useDisputes(isDisputed);
+    }
+
     /** Applies a configuration with its discovered members. */
     public Future<Void> configure(AgentConfig config) {
         return OnContext.run(context, () -> {
@@ -130,6 +137,7 @@ public final class MaintenanceManager extends VerticleBase {
             Map<String, Set<String>> addresses = new HashMap<>();
             Stream.concat(fleetClusters.stream(), config.clusters().stream())
                     .forEach(cluster -> addresses.put(cluster.name(), addresses(cluster)));
+            foreign.configure(addresses);
             reservations.observe(config.clusters());
             reservations.configure(
                     addresses, config.fleet() == null ? 0 : config.fleet().size());
@@ -188,9 +196,9 @@ public final class MaintenanceManager extends VerticleBase {
     public Future<Added> add(JsonObject request, @Nullable String idempotencyKey) {
         return OnContext.run(context, () -> {
             Window requested = new WindowRequest(request).toWindow(settings.members(), now());
-            Window window = idempotencyKey == null
+            Window window = foreign.withAddresses(idempotencyKey == null
                     ? requested
-                    : requested.identifiedBy(idempotencyKey + PrivateJson.encode(request));
+                    : requested.identifiedBy(idempotencyKey + PrivateJson.encode(request)));
             return change(() -> {
                         store.add(window, now());
                         logger.atInfo()
@@ -270,11 +278,12 @@ public final class MaintenanceManager extends VerticleBase {
         List<Window> windows = Stream.concat(
                         settings.windows().stream(),
                         Stream.concat(
-                                        store.set().prune(now()).windows().values().stream(),
-                                        reservations.silences().stream())
+                                        store.set().prune(now()).windows().values().stream().flatMap(window -> foreign.ownPart(window).stream()),
+                                        reservations.silences(foreign).stream())
                                 .sorted(Comparator.comparing(
                                         window -> window.scope().until())))
                 .toList();
+        foreign.retain(id -> store.set().windows().containsKey(id) || reservations.isStored(id));
         schedule = new MaintenanceSchedule(windows, settings.members(), problems);
         LocalChannel.APPROVALS.publisher(vertx.eventBus()).accept(reservations.approvals());
         return listener.apply(schedule);

@@ -48,7 +48,6 @@ import org.slf4j.spi.LoggingEventBuilder;
 public final class Reservations {
 
     private static final String NAME = "reservations";
-    private static final int MAX_ADDRESSES = 8;
 
     /** Long enough for the holder of a lost reservation to stop its member, which the rules then see. */
     private static final Duration DOUBT_AFTER_DAMAGE = Duration.ofMinutes(5);
@@ -75,6 +74,10 @@ public final class Reservations {
     private final HostReservations hosts = new HostReservations(this);
     private final AtomicInteger largestFleet = new AtomicInteger();
     private volatile int configuredSize;
+
+    /** They still refuse, because their agent may reach the same servers by other addresses. Its member's return cannot be seen here. */
+    private volatile Set<Reservation> foreign = Set.of();
+
     private volatile Map<String, Set<String>> addresses = Map.of();
     private volatile @Nullable Context context;
     private @Nullable WindowReplicator replicator;
@@ -121,14 +124,20 @@ public final class Reservations {
     }
 
     /** The windows of the restarts that are silenced. Call it on the manager's context after every update. */
-    List<Window> silences() {
+    List<Window> silences(ForeignWindows others) {
         Instant now = clock.wall();
-        return planned.update(store.set(), this::read, each -> hasReturned(each, now), now);
+        Predicate<Window> isForeign = window -> others.isForeign(window, read(window).cluster());
+        foreign = store.set().windows().values().stream().filter(isForeign).map(this::read).collect(Collectors.toUnmodifiableSet());
+        return planned.update(store.set(), isForeign.negate(), this::read, each -> hasReturned(each, now), now);
+    }
+
+    boolean isStored(String id) {
+        return store.set().windows().containsKey(id);
     }
 
     /** The reservations that have not been ended, as the rules see them. A pod's removal counts only once it has begun. */
     List<Approval> approvals() {
-        return recent().filter(each -> !replacements.isUnused(each))
+        return recent().filter(each -> !replacements.isUnused(each) && !foreign.contains(each))
                 .map(each -> new Approval(
                         each.cluster(), each.member(), each.from(), each.until(), each.lastsUntilRelease()))
                 .toList();
@@ -203,7 +212,7 @@ public final class Reservations {
 
     Window window(Reservation claim, boolean silence) {
         Set<String> some = addresses.getOrDefault(claim.cluster(), Set.of()).stream()
-                .limit(MAX_ADDRESSES)
+                .limit(Window.MAX_ADDRESSES)
                 .collect(Collectors.toSet());
         return Window.of(claim, silence, some);
     }
@@ -460,7 +469,7 @@ public final class Reservations {
 
     private boolean isFulfilled(Reservation reservation, Instant now) {
         ClusterState state = states.apply(reservation.cluster());
-        return state != null && reservation.isFulfilled(state, now);
+        return state != null && !foreign.contains(reservation) && reservation.isFulfilled(state, now);
     }
 
     private static void logEnd(Reservation reservation, String reason) {

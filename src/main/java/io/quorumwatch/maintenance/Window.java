@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A maintenance window with its identity, or the stored form of a {@link Reservation}. A window is never edited, only ended.
  *
  * @param processStart see {@link Reservation#processStart}
- * @param addresses fingerprints that identify a reservation's cluster under another name
+ * @param addresses fingerprints that tell its clusters from others of the same name, and identify a reservation's under another name
  * @param approval see {@link Reservation#approval}
  */
 public record Window(
@@ -33,6 +33,9 @@ public record Window(
         @Nullable Double processStart,
         Set<String> addresses,
         Reservation.@Nullable PodApproval approval) {
+
+    /** How many {@link #addresses} of a cluster are stored. */
+    static final int MAX_ADDRESSES = 8;
 
     private static final String CONFIGURED = "config-";
 
@@ -184,6 +187,7 @@ public record Window(
     public JsonObject describe(Instant now) {
         JsonObject json = toJson();
         json.remove("silence");
+        json.remove("addresses");
         return json.put("source", scope.restart() ? "reservation" : isConfigured() ? "config" : "api")
                 .put("state", scope.hasBegun(now) ? "active" : "scheduled");
     }
