@@ -1,5 +1,8 @@
 package io.quorumwatch.cli.replay;
 
+import io.quorumwatch.state.verdict.ServiceFindings;
+import io.quorumwatch.state.Service;
+import io.quorumwatch.state.ClusterState;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -130,6 +133,20 @@ class VaultStorageTest {
         assertThat(doubted.reasons()).containsExactly("needs its store catalog, which is down");
         assertThat(new FigureText(watch.snapshot(), true, now).of(doubted.question()))
                 .doesNotContain("tolerates");
+    }
+
+    @Test
+    void theServiceFollowsTheStoreWithTheNextScrape() throws InvalidConfigException {
+        begin("storage: catalog");
+        ClusterState healthy = watch.clusterState();
+
+        ClusterState down = healthy.with(healthy.reading(), List.of(), ServiceFindings.NONE.withStoreDown(true));
+        assertThat(down.service(now).reason()).isEqualTo(Service.Reason.STORE_DOWN);
+        assertThat(down.service(now).ready()).isFalse();
+        assertThat(down.service(now).state()).isEqualTo("unknown");
+
+        ClusterState back = down.with(healthy.reading(), List.of(), ServiceFindings.NONE);
+        assertThat(back.service(now).serves()).isTrue();
     }
 
     @Test
