@@ -788,7 +788,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: members beyond the limit are not monitored{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: More members are configured or discovered than agent.max-members allows. /health/agent/members names the affected clusters. Raise the limit and reload, or move clusters to another agent. Read /health/agent/members to see which clusters are affected. See /health/agent for details.
+          description: More members are configured or discovered than agent.max-members or the heap allows. /health/agent/members names the affected clusters. Raise the limit and reload, or move clusters to another agent. Read /health/agent/members to see which clusters are affected. See /health/agent for details.
       - alert: QuorumwatchMemberNotServing
         expr: quorumwatch:condition_firing:alerting{condition="member-not-serving"}
         labels:

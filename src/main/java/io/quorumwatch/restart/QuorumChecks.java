@@ -1,8 +1,5 @@
 package io.quorumwatch.restart;
 
-import io.quorumwatch.catalogue.runbook.Behaviour;
-import io.quorumwatch.catalogue.runbook.Runbook;
-import io.quorumwatch.catalogue.SignalNames;
 import static io.quorumwatch.restart.RestartCase.names;
 
 import io.quorumwatch.bus.Verdict;
@@ -166,7 +163,7 @@ final class QuorumChecks {
         List<String> nonVoters =
                 names(quorum.replicas(), member -> !quorum.mayVote(member) || quorum.isUnlisted(member));
         Predicate<Verdict> ignored =
-                tolerated.or(verdict -> verdict.subject() != null && nonVoters.contains(verdict.subject())).or(this::isIntendedDelay);
+                tolerated.or(verdict -> verdict.subject() != null && nonVoters.contains(verdict.subject())).or(new DelayedReplicas(state, conditions, now)::explain);
         List<Verdict> active = conditions.active(target.name(), ignored);
         if (active.isEmpty()) {
             return composer.refuse(Reason.UNKNOWN, keys(conditions.unknown(target.name(), ignored)));
@@ -176,14 +173,6 @@ final class QuorumChecks {
                 keys(active),
                 text.explain(Reason.CONDITION_TRUE, keys(active)),
                 RefusalEnd.of(active, state.plan(), now)));
-    }
-
-    /** Whether commits need that replica is a separate check. */
-    private boolean isIntendedDelay(Verdict verdict) {
-        ObservedMember replica = verdict.subject() == null ? null : state.member(verdict.subject());
-        return replica != null
-                && replica.signals().isTrue(SignalNames.REPLAY_MAY_WAIT)
-                && Runbook.of(state.plan().catalogue()).has(verdict.condition(), Behaviour.FOLLOWS_DELAY);
     }
 
     private static List<String> keys(List<Verdict> verdicts) {

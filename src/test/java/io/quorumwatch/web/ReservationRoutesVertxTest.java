@@ -365,6 +365,24 @@ class ReservationRoutesVertxTest {
     }
 
     @Test
+    void anAgentWithOtherServersNeitherSilencesNorEndsAReservationButRefuses() throws Exception {
+        MaintenanceManager otherSite = managers.get("b");
+        otherSite.useDisputes("acme"::equals);
+        await(otherSite.configure(ConfigLoader.parse(
+                "clusters: [{name: acme, profile: etcd, members: [{name: server-2, metrics: 'http://other:2379'}]}]",
+                directory.resolve("agent.yaml"),
+                TestClusters.VOCABULARY)));
+        assertThat(write("a", "server-2", "--reserve=5m", "--holder=alice", "--silence").code()).isZero();
+        assertThat(managers.get("c").schedule().windows()).hasSize(1);
+        assertThat(otherSite.schedule().windows()).isEmpty();
+
+        scrape(Committee.look(3, 2, Site.START).with(Signal.START_TIME, 2000));
+
+        assertThat(managers.get("c").reservations().active("acme", Site.START)).isEmpty();
+        assertThat(otherSite.reservations().active("acme", Site.START)).isPresent();
+    }
+
+    @Test
     void reservesNothingIfTheRestartIsUnsafe() {
         scrape(Committee.look(3, 3, Site.START).with(Signal.IN_GROUP, 0));
         assertThat(reserve("c", "server-2", "alice").code()).isOne();

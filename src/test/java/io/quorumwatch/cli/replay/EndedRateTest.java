@@ -27,7 +27,7 @@ class EndedRateTest {
                             "body",
                             scrape.getString("body")
                                     .replaceAll(
-                                            "(?m)^(etcd_server_proposals_(committed|applied)_total) .*$",
+                                            "(?m)^(etcd_server_proposals_(committed|applied)_total|etcd_debugging_mvcc_current_revision) .*$",
                                             "$1 " + (1000 + 5 * Math.min(commitsUntil, second)))
                                     .replaceAll("(?m)^(etcd_server_proposals_failed_total) .*$", "$1 " + failed));
                 })

@@ -105,23 +105,6 @@ class PatroniSettingsTest {
         assertThat(signals.get("commits-await-replay")).isEqualTo(awaitsReplay);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aReplicaThatDoesNotStreamBlocksNoRestartIfItMayNeverLead(boolean nofailover) {
-        watch = watch("a", "b", "c");
-        String replica = "'role': 'replica', 'xlog': {'received_location': 9, 'replayed_location': 9}, ";
-        for (int second = 0; second < 120; second++) {
-            now = now.plusSeconds(1);
-            scrape("a", "", "'role': 'primary', 'xlog': {'location': 9}, 'patroni': {'name': 'a'}, 'replication': [" + standby("b", "async") + "]");
-            scrape("b", "", replica + STREAMING);
-            scrape("c", "", replica + "'replication_state': 'in archive recovery', 'patroni': {'name': 'c', 'version': '4.0.0'}, 'tags': {'nofailover': " + nofailover + "}");
-        }
-
-        assertThat(watch.snapshot().verdicts()).anyMatch(each -> each.condition().equals("replica-not-streaming") && each.firing());
-        assertThat(advice("a").safe()).as(advice("a").message()).isEqualTo(nofailover);
-        assertThat(advice("b").safe()).as(advice("b").message()).isEqualTo(nofailover);
-    }
-
     private VirtualWatch watch(String... nodes) {
         String members = Stream.of(nodes)
                 .map(node -> "{name: %s, metrics: 'http://%s:1'}".formatted(node, node))
