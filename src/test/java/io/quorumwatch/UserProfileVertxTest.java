@@ -72,7 +72,8 @@ class UserProfileVertxTest {
                         "\n",
                         "agent: {id: test, journal-directory: '" + directory.resolve("journal") + "'}",
                         "http: {listen: '127.0.0.1:0'}",
-                        "notify: {alertmanagers: [{url: 'http://127.0.0.1:" + receiver.actualPort() + "', absence-grace: 0s}]}",
+                        "notify: {alertmanagers: [{url: 'http://127.0.0.1:" + receiver.actualPort()
+                                + "', absence-grace: 0s}]}",
                         "profile-files: [jobs.yaml]",
                         "clusters:",
                         "  - name: q",

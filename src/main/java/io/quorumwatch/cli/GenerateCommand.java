@@ -1,6 +1,5 @@
 package io.quorumwatch.cli;
 
-import java.util.Objects;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.ConfigFileOption;
 import io.quorumwatch.cli.console.Console;
@@ -21,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;

@@ -1,14 +1,13 @@
 package io.quorumwatch.cli;
 
-import io.quorumwatch.cli.console.ConfigFileOption;
-import io.quorumwatch.config.DefaultJournal;
-import org.jspecify.annotations.Nullable;
 import io.quorumwatch.cli.console.CommandFailure;
+import io.quorumwatch.cli.console.ConfigFileOption;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.Counted;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.JsonLines;
 import io.quorumwatch.cli.console.OutputFormat;
+import io.quorumwatch.config.DefaultJournal;
 import io.quorumwatch.incident.journal.JournalVerifier;
 import io.quorumwatch.incident.journal.JournalVerifier.Damage;
 import io.quorumwatch.incident.journal.JournalVerifier.Result;
@@ -18,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -43,8 +43,10 @@ final class JournalCommand extends CommandGroup {
             @Parameters(
                             arity = "0..1",
                             paramLabel = "DIR",
-                            description = "The agent's journal-directory; default: that of ./quorumwatch.yaml if it sets none")
-                    @Nullable Path given,
+                            description =
+                                    "The agent's journal-directory; default: that of ./quorumwatch.yaml if it sets none")
+                    @Nullable
+                    Path given,
             @Mixin OutputFormat format) {
         Path directory = given == null ? DefaultJournal.of(ConfigFileOption.DEFAULT) : given;
         Result result;

@@ -1,6 +1,5 @@
 package io.quorumwatch.cli;
 
-import io.quorumwatch.notify.Integration.TestReply;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.cli.agent.CommandVertx;
@@ -16,6 +15,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.internal.time.SystemClock;
+import io.quorumwatch.notify.Integration.TestReply;
 import io.quorumwatch.notify.TestNotification;
 import io.quorumwatch.notify.TestNotification.Exclusion;
 import io.quorumwatch.notify.TestNotification.Result;
@@ -116,7 +116,9 @@ final class NotifyCommand extends CommandGroup {
     private void printText(Result result) {
         String success = result.confirms() ? "ok" : "accepted; check that it arrived, because delivery can still fail";
         String outcome = result.error() == null
-                ? success + describeRoute(result.reply()) + describe(result.reply().clockOffset())
+                ? success
+                        + describeRoute(result.reply())
+                        + describe(result.reply().clockOffset())
                 : "failed: " + TerminalText.escape(result.error());
         console.out().printf("%-12s  %s  %s%n", result.kind().key(), result.receiver(), outcome);
     }

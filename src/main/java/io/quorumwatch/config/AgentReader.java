@@ -1,6 +1,5 @@
 package io.quorumwatch.config;
 
-import java.util.Optional;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
@@ -13,6 +12,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

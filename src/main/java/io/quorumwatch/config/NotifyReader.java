@@ -134,8 +134,8 @@ final class NotifyReader {
 
     private static @Nullable ReceiverConfig fromString(Kind kind, Setting item) {
         if (kind != Kind.PAGERDUTY) {
-            ReceiverConfig receiver =
-                    receiver(kind, EndpointSetting.ofUrl(item, defaultPath(kind)), null, null, ReceiverMatch.ALL, false);
+            ReceiverConfig receiver = receiver(
+                    kind, EndpointSetting.ofUrl(item, defaultPath(kind)), null, null, ReceiverMatch.ALL, false);
             return receiver != null && kind == Kind.ALERTMANAGER
                     ? receiver.withTiming(ReceiverConfig.DEFAULT_ABSENCE_GRACE, null)
                     : receiver;
@@ -204,7 +204,8 @@ final class NotifyReader {
     /** Alertmanager repeats its pages by itself. */
     private static UnaryOperator<ReceiverConfig> absenceGrace(Section keys) {
         Duration grace = keys.duration("absence-grace", Duration.ZERO);
-        return receiver -> receiver.withTiming(Objects.requireNonNullElse(grace, ReceiverConfig.DEFAULT_ABSENCE_GRACE), null);
+        return receiver ->
+                receiver.withTiming(Objects.requireNonNullElse(grace, ReceiverConfig.DEFAULT_ABSENCE_GRACE), null);
     }
 
     /** Reads the settings of a receiver that people read. */

@@ -1,12 +1,12 @@
 package io.quorumwatch.fleet;
 
-import io.quorumwatch.config.alerting.AlertLabels;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ClusterOptions;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.config.access.UrlHost;
+import io.quorumwatch.config.alerting.AlertLabels;
 import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.config.discovery.DiscoverConfig;
 import io.quorumwatch.config.discovery.KubernetesConfig;
@@ -84,7 +84,9 @@ public record SharedConfig(Map<String, String> settings, Map<String, ClusterSpec
     /** Released agents have another default, which makes a difference only to Alertmanager. */
     private static Map<String, String> severities(AgentConfig.NotifySettings settings) {
         Map<String, String> severities = settings.labels().severities();
-        return settings.hasAlertmanager() || !severities.equals(AlertLabels.DEFAULT.severities()) ? severities : Map.of();
+        return settings.hasAlertmanager() || !severities.equals(AlertLabels.DEFAULT.severities())
+                ? severities
+                : Map.of();
     }
 
     private static String fingerprint(ClusterConfig cluster) {

@@ -1,12 +1,12 @@
 package io.quorumwatch.fleet;
 
-import io.quorumwatch.bus.UnknownReason;
-import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Topic;
+import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.incident.journal.ClusterMemory;
@@ -130,11 +130,14 @@ final class Watch {
             return false;
         }
         ComponentHealth service = local.health().components().get(open.watched() + "/service");
-        boolean unconfirmed = (service != null && UnknownReason.NOT_LOOKED_YET.word().equals(service.reason()))
-                || local.health().components().values().stream().allMatch(each -> each.status().healthy());
+        boolean unconfirmed =
+                (service != null && UnknownReason.NOT_LOOKED_YET.word().equals(service.reason()))
+                        || local.health().components().values().stream()
+                                .allMatch(each -> each.status().healthy());
         return unconfirmed
                 && open.conditions().stream()
-                        .anyMatch(each -> each.condition().equals(Outage.CONDITION) && each.firing() && !each.recovering());
+                        .anyMatch(each ->
+                                each.condition().equals(Outage.CONDITION) && each.firing() && !each.recovering());
     }
 
     private void link(@Nullable Incident open, @Nullable SharedIncident shared) {

@@ -1,8 +1,8 @@
 package io.quorumwatch.generate;
 
-import java.util.Locale;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +20,15 @@ public final class AlertRules {
             %s
             """;
 
-    private static final String LONG_COMMENT = String.format(Locale.ROOT, COMMENT,
+    private static final String LONG_COMMENT = String.format(
+            Locale.ROOT,
+            COMMENT,
             "\": one alert per condition",
             "If the agent also notifies Alertmanager directly, add the output of \"quorumwatch generate inhibitions\" to avoid duplicates.");
 
-    private static final String COMPACT_COMMENT = String.format(Locale.ROOT, COMMENT,
+    private static final String COMPACT_COMMENT = String.format(
+            Locale.ROOT,
+            COMMENT,
             " --compact\": one alert for most conditions",
             "A cluster's conditions alert only while no agent delivers them to Alertmanager, so these rules need no inhibitions.");
 
@@ -43,7 +47,7 @@ public final class AlertRules {
         }
         Alert.all(scope).forEach(alert -> rules.add(alert.rule(runbook, scope.labels())));
         return YamlFile.of(
-scope.isCompact() ? COMPACT_COMMENT : LONG_COMMENT,
+                scope.isCompact() ? COMPACT_COMMENT : LONG_COMMENT,
                 new Fields()
                         .and(
                                 "groups",

@@ -1,7 +1,7 @@
 package io.quorumwatch.generate;
 
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.alerting.AlertLabels;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,14 +146,19 @@ public final class AlertTests {
         return course(
                 condition,
                 "a delivered alert does not fire while its agent restarts",
-                Map.of(firing(condition, condition.cluster(), AGENT), "1 stale", delivering(condition, AGENT), "1 stale"),
+                Map.of(
+                        firing(condition, condition.cluster(), AGENT),
+                        "1 stale",
+                        delivering(condition, AGENT),
+                        "1 stale"),
                 List.of("0m", "1m", "2m", "3m", "4m"),
                 List.of());
     }
 
     private static String delivering(ConditionAlert condition, String agent) {
-        return "quorumwatch_alertmanager_delivering{audience=\"" + condition.alert().labels().get("audience") + "\", " + agent
-                + ", watched=\"" + condition.cluster() + "\"}";
+        return "quorumwatch_alertmanager_delivering{audience=\""
+                + condition.alert().labels().get("audience") + "\", " + agent + ", watched=\"" + condition.cluster()
+                + "\"}";
     }
 
     private static Course outlivesARestart(ConditionAlert condition) {

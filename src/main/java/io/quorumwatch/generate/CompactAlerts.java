@@ -78,7 +78,6 @@ final class CompactAlerts {
                 Duration.ZERO,
                 labels,
                 ConditionAlert.CLUSTER_LABEL + ": " + CONDITION_LABEL + ConditionAlert.SUBJECTS,
-                "The next step is in the agent's runbook: "
-                        + step);
+                "The next step is in the agent's runbook: " + step);
     }
 }

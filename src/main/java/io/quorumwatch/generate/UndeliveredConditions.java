@@ -1,11 +1,11 @@
 package io.quorumwatch.generate;
 
-import java.util.Locale;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.Condition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -25,7 +25,8 @@ final class UndeliveredConditions {
 
     /** Returns the rules in evaluation order. */
     static List<Map<String, Object>> rules(Scope scope) {
-        String undelivered = withAudience(scope) + "\nunless ignoring (condition, severity) last_over_time(" + DELIVERING + "[3m]) == 1";
+        String undelivered = withAudience(scope) + "\nunless ignoring (condition, severity) last_over_time("
+                + DELIVERING + "[3m]) == 1";
         return List.of(
                 new Fields()
                         .and("record", DELIVERING)
@@ -58,9 +59,15 @@ final class UndeliveredConditions {
 
         String expression =
                 "label_join(" + RecordingRule.ALERTING.metric() + ", \"audience\", \"/\", \"watched\", \"condition\")";
-        for (Map<Audience, List<String>> patterns : List.of(exceptions, usual, Map.of(Audience.ON_CALL, List.of(".*/.*")))) {
+        for (Map<Audience, List<String>> patterns :
+                List.of(exceptions, usual, Map.of(Audience.ON_CALL, List.of(".*/.*")))) {
             for (Map.Entry<Audience, List<String>> each : patterns.entrySet()) {
-                expression = String.format(Locale.ROOT, "label_replace(%s,\n  \"audience\", \"%s\", \"audience\", \"%s\")", expression, each.getKey().word(), String.join("|", each.getValue()));
+                expression = String.format(
+                        Locale.ROOT,
+                        "label_replace(%s,\n  \"audience\", \"%s\", \"audience\", \"%s\")",
+                        expression,
+                        each.getKey().word(),
+                        String.join("|", each.getValue()));
             }
         }
         return expression;

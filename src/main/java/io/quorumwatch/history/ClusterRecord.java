@@ -1,9 +1,9 @@
 package io.quorumwatch.history;
 
-import io.quorumwatch.catalogue.DroppedVoter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.quorumwatch.catalogue.DroppedVoter;
 import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.recovery.LastKnownMembers;
 import java.time.Duration;
@@ -29,7 +29,9 @@ record ClusterRecord(
         List<Observation> observations,
         @JsonSetter(nulls = Nulls.SET) @Nullable LastKnownMembers members,
         @JsonSetter(nulls = Nulls.SET) @Nullable StoredPosition position,
-        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY) List<DroppedVoter> dropped) {
+
+        @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<DroppedVoter> dropped) {
 
     static final ClusterRecord EMPTY = new ClusterRecord(Set.of(), List.of());
 
@@ -105,6 +107,8 @@ record ClusterRecord(
                         .filter(each -> each.end() > millis)
                         .map(each -> each.after(millis))
                         .toList(),
-                members, position, dropped);
+                members,
+                position,
+                dropped);
     }
 }

@@ -1,12 +1,12 @@
 package io.quorumwatch.history;
 
-import io.quorumwatch.catalogue.DroppedVoter;
-import java.util.Collections;
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.catalogue.DroppedVoter;
 import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.recovery.LastKnownMembers;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -95,7 +95,10 @@ public final class ClusterRecords {
     synchronized void rememberPosition(String cluster, @Nullable StoredPosition position) {
         ClusterRecord known = record(cluster);
         if (position != null) {
-            records.put(cluster, new ClusterRecord(known.addresses(), known.observations(), known.members(), position, known.dropped()));
+            records.put(
+                    cluster,
+                    new ClusterRecord(
+                            known.addresses(), known.observations(), known.members(), position, known.dropped()));
             StoredPosition before = known.position();
             boolean risen = before != null
                     && position.position() >= before.position()
@@ -113,7 +116,10 @@ public final class ClusterRecords {
     synchronized void rememberDropped(String cluster, List<DroppedVoter> dropped) {
         ClusterRecord known = record(cluster);
         if (!known.dropped().equals(dropped)) {
-            records.put(cluster, new ClusterRecord(known.addresses(), known.observations(), known.members(), known.position(), dropped));
+            records.put(
+                    cluster,
+                    new ClusterRecord(
+                            known.addresses(), known.observations(), known.members(), known.position(), dropped));
             revision++;
         }
     }
@@ -122,7 +128,10 @@ public final class ClusterRecords {
     synchronized void remember(String cluster, @Nullable LastKnownMembers members) {
         ClusterRecord known = record(cluster);
         if (members != null) {
-            records.put(cluster, new ClusterRecord(known.addresses(), known.observations(), members, known.position(), known.dropped()));
+            records.put(
+                    cluster,
+                    new ClusterRecord(
+                            known.addresses(), known.observations(), members, known.position(), known.dropped()));
             revision += members.differsFrom(known.members()) ? 1 : 0;
         }
     }
@@ -181,7 +190,10 @@ public final class ClusterRecords {
     private void identify(String cluster, Set<String> addresses) {
         ClusterRecord known = record(cluster);
         if (!known.addresses().equals(addresses)) {
-            records.put(cluster, new ClusterRecord(addresses, known.observations(), known.members(), known.position(), known.dropped()));
+            records.put(
+                    cluster,
+                    new ClusterRecord(
+                            addresses, known.observations(), known.members(), known.position(), known.dropped()));
             revision++;
         }
     }

@@ -38,7 +38,8 @@ final class ForeignWindows {
     Window withAddresses(Window window) {
         Set<String> some = new LinkedHashSet<>();
         addresses.forEach((cluster, all) -> {
-            if (window.scope().clusters().contains(cluster) || (window.scope().isOn(cluster) && isDisputed.test(cluster))) {
+            if (window.scope().clusters().contains(cluster)
+                    || (window.scope().isOn(cluster) && isDisputed.test(cluster))) {
                 all.stream().limit(Window.MAX_ADDRESSES).forEach(some::add);
             }
         });
@@ -67,7 +68,8 @@ final class ForeignWindows {
         if (!clusters.removeIf(cluster -> isForeign(window, cluster))) {
             return Optional.of(window);
         }
-        Maintenance narrowed = new Maintenance(clusters, scope.members(), scope.from(), scope.until(), scope.outage(), scope.reason());
+        Maintenance narrowed =
+                new Maintenance(clusters, scope.members(), scope.from(), scope.until(), scope.outage(), scope.reason());
         return clusters.isEmpty() ? Optional.empty() : Optional.of(new Window(window.id(), narrowed, window.author()));
     }
 

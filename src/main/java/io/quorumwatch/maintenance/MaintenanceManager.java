@@ -1,6 +1,5 @@
 package io.quorumwatch.maintenance;
 
-import java.util.function.Predicate;
 import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
@@ -36,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -196,9 +196,10 @@ public final class MaintenanceManager extends VerticleBase {
     public Future<Added> add(JsonObject request, @Nullable String idempotencyKey) {
         return OnContext.run(context, () -> {
             Window requested = new WindowRequest(request).toWindow(settings.members(), now());
-            Window window = foreign.withAddresses(idempotencyKey == null
-                    ? requested
-                    : requested.identifiedBy(idempotencyKey + PrivateJson.encode(request)));
+            Window window = foreign.withAddresses(
+                    idempotencyKey == null
+                            ? requested
+                            : requested.identifiedBy(idempotencyKey + PrivateJson.encode(request)));
             return change(() -> {
                         store.add(window, now());
                         logger.atInfo()
@@ -278,7 +279,8 @@ public final class MaintenanceManager extends VerticleBase {
         List<Window> windows = Stream.concat(
                         settings.windows().stream(),
                         Stream.concat(
-                                        store.set().prune(now()).windows().values().stream().flatMap(window -> foreign.ownPart(window).stream()),
+                                        store.set().prune(now()).windows().values().stream()
+                                                .flatMap(window -> foreign.ownPart(window).stream()),
                                         reservations.silences(foreign).stream())
                                 .sorted(Comparator.comparing(
                                         window -> window.scope().until())))

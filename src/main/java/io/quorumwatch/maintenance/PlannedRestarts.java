@@ -41,10 +41,15 @@ final class PlannedRestarts {
     }
 
     List<Window> update(
-            WindowSet set, Predicate<Window> own, Function<Window, Reservation> read, Predicate<Reservation> returned, Instant now) {
+            WindowSet set,
+            Predicate<Window> own,
+            Function<Window, Reservation> read,
+            Predicate<Reservation> returned,
+            Instant now) {
         held.stream().filter(each -> set.tombstones().containsKey(each.id())).forEach(each -> endedAt.put(each, now));
         held = set.windows().values().stream()
-                .filter(own).filter(each -> each.scope().restart()
+                .filter(own)
+                .filter(each -> each.scope().restart()
                         && !WindowSet.isOld(read.apply(each).until(), now)
                         && replacements.isAsPlanned(read.apply(each), now))
                 .toList();

@@ -126,8 +126,12 @@ public final class Reservations {
     /** The windows of the restarts that are silenced. Call it on the manager's context after every update. */
     List<Window> silences(ForeignWindows others) {
         Instant now = clock.wall();
-        Predicate<Window> isForeign = window -> others.isForeign(window, read(window).cluster());
-        foreign = store.set().windows().values().stream().filter(isForeign).map(this::read).collect(Collectors.toUnmodifiableSet());
+        Predicate<Window> isForeign =
+                window -> others.isForeign(window, read(window).cluster());
+        foreign = store.set().windows().values().stream()
+                .filter(isForeign)
+                .map(this::read)
+                .collect(Collectors.toUnmodifiableSet());
         return planned.update(store.set(), isForeign.negate(), this::read, each -> hasReturned(each, now), now);
     }
 

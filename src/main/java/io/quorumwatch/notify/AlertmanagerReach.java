@@ -58,7 +58,8 @@ final class AlertmanagerReach {
             Set<Route> accepted = new HashSet<>();
             senders.forEach(each -> accepted.addAll(acceptedRoutes(each.table())));
             finding = new Finding(false, accepted, shared.nanos());
-        } else if (finding != null || working.stream().anyMatch(each -> each.attempts().succeededNanos() != null)) {
+        } else if (finding != null
+                || working.stream().anyMatch(each -> each.attempts().succeededNanos() != null)) {
             finding = new Finding(true, Set.of(), shared.nanos());
         }
     }
@@ -94,7 +95,9 @@ final class AlertmanagerReach {
                         .map(audience -> new DeliveryCollector.Route(
                                 plan.watched(),
                                 audience.word(),
-                                fresh && (latest.all() || latest.accepted().contains(new Route(plan.watched(), audience))))))
+                                fresh
+                                        && (latest.all()
+                                                || latest.accepted().contains(new Route(plan.watched(), audience))))))
                 .toList();
     }
 }

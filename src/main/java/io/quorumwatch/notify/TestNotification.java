@@ -1,6 +1,5 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.notify.Integration.TestReply;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -14,6 +13,7 @@ import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.alerting.HeartbeatConfig;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.OnContext;
+import io.quorumwatch.notify.Integration.TestReply;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package io.quorumwatch.notify;
 
-import java.util.stream.Stream;
 import io.quorumwatch.catalogue.Condition;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds the members whose {@code split-brain-risk} no receiver has accepted yet. Chat counts only if no pager is to get it. */
 final class UndeliveredRisks {

@@ -1,8 +1,8 @@
 package io.quorumwatch.question;
 
-import io.quorumwatch.blindspot.CheckBlindSpots;
 import io.quorumwatch.blindspot.BlindSpot;
 import io.quorumwatch.blindspot.BlindSpots;
+import io.quorumwatch.blindspot.CheckBlindSpots;
 import io.quorumwatch.blindspot.UncheckedSubjects;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Prose;

@@ -162,8 +162,9 @@ final class QuorumChecks {
     Optional<RestartAdvice> checkConditions(Predicate<Verdict> tolerated) {
         List<String> nonVoters =
                 names(quorum.replicas(), member -> !quorum.mayVote(member) || quorum.isUnlisted(member));
-        Predicate<Verdict> ignored =
-                tolerated.or(verdict -> verdict.subject() != null && nonVoters.contains(verdict.subject())).or(new DelayedReplicas(state, conditions, now)::explain);
+        Predicate<Verdict> ignored = tolerated
+                .or(verdict -> verdict.subject() != null && nonVoters.contains(verdict.subject()))
+                .or(new DelayedReplicas(state, conditions, now)::explain);
         List<Verdict> active = conditions.active(target.name(), ignored);
         if (active.isEmpty()) {
             return composer.refuse(Reason.UNKNOWN, keys(conditions.unknown(target.name(), ignored)));

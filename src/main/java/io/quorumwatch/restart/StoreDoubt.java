@@ -12,6 +12,8 @@ public final class StoreDoubt {
 
     /** Returns the cluster's store if that is proven down, and nothing shows that the cluster serves without it; otherwise null. */
     public static @Nullable String of(ClusterState state, DcsHealth health) {
-        return health.isStoreDown(state.plan()) && StoreDependence.isUnprovenWithoutStore(state) ? Stores.of(state.plan()) : null;
+        return health.isStoreDown(state.plan()) && StoreDependence.isUnprovenWithoutStore(state)
+                ? Stores.of(state.plan())
+                : null;
     }
 }

@@ -99,7 +99,9 @@ final class ActiveConfig {
     Future<Void> expect(AgentConfig first) {
         found = first;
         latest = first;
-        return outputs.watch(MemberLimit.admit(first, monitored, Runtime.getRuntime().maxMemory()).config());
+        return outputs.watch(
+                MemberLimit.admit(first, monitored, Runtime.getRuntime().maxMemory())
+                        .config());
     }
 
     /** Warns once each time the members outgrow the heap, or the JVM options that the launcher chose. */
@@ -188,7 +190,8 @@ final class ActiveConfig {
     }
 
     private AgentConfig admit(AgentConfig wanted) {
-        MemberLimit.Admission admission = MemberLimit.admit(wanted, monitored, Runtime.getRuntime().maxMemory());
+        MemberLimit.Admission admission =
+                MemberLimit.admit(wanted, monitored, Runtime.getRuntime().maxMemory());
         String problem = admission.problem();
         if (problem == null) {
             outputs.selfReport().memberLimit().works();

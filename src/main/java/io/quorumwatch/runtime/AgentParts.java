@@ -1,7 +1,5 @@
 package io.quorumwatch.runtime;
 
-import io.quorumwatch.incident.journal.ClusterMemory;
-import java.time.Instant;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumwatch.backup.BackupTracker;
 import io.quorumwatch.backup.BackupWatchers;
@@ -9,6 +7,7 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.fleet.transport.FleetTransport;
+import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.internal.disk.StateDirectory;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.metrics.DetailCollector;
@@ -30,6 +29,7 @@ import io.quorumwatch.web.RouteSet;
 import io.vertx.core.Deployable;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,8 +91,11 @@ final class AgentParts {
         WatchPlans plans = new WatchPlans(profiles, registered, config.http().enabled() || transport != null);
         watchers = new Watchers(clock, ConcernRules.ALL, ConcernRules.universes(List.of()));
         outputs = new Outputs(config, state, plans, registry, watchers.self(), transport, clock);
-        watchers.useDroppedVoters(plan -> outputs.history().records()
-                .droppedVoters(plan.watched(), ClusterMemory.of(plan, Instant.MIN, null, List.of()).addresses()));
+        watchers.useDroppedVoters(plan -> outputs.history()
+                .records()
+                .droppedVoters(
+                        plan.watched(),
+                        ClusterMemory.of(plan, Instant.MIN, null, List.of()).addresses()));
         for (Deployable verticle : watchers.verticles()) {
             if (verticle instanceof ConcernWatcher watcher) {
                 watcher.useBarrier(outputs.barrier());
@@ -107,7 +110,11 @@ final class AgentParts {
                 DiscoverySettings.usual(),
                 clock,
                 state);
-        discovery.useFormerLeaders(new SplitBrainReports(outputs.clusterSnapshots()::verdicts, outputs.board()::open, outputs.selfReport()::isRiskUndelivered, clock::nanos));
+        discovery.useFormerLeaders(new SplitBrainReports(
+                outputs.clusterSnapshots()::verdicts,
+                outputs.board()::open,
+                outputs.selfReport()::isRiskUndelivered,
+                clock::nanos));
         sources = new Sources(
                 profiles, state, () -> lifecycle.vertx().eventBus(), discovery.observing(selfMonitor), clock);
         outputs.metrics().include(new DetailCollector(sources.details()));

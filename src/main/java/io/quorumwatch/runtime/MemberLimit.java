@@ -1,15 +1,15 @@
 package io.quorumwatch.runtime;
 
-import java.util.stream.IntStream;
-import io.quorumwatch.internal.HeapRoom;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.internal.HeapRoom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +49,8 @@ final class MemberLimit {
         // Configured members are never refused for the heap, so those that are still to come have their room first.
         int configured = IntStream.range(0, admitted.size())
                 .filter(i -> wanted.clusters().get(i).discover() == null)
-                .map(i -> wanted.clusters().get(i).members().size() - admitted.get(i).members().size())
+                .map(i -> wanted.clusters().get(i).members().size()
+                        - admitted.get(i).members().size())
                 .sum();
         List<String> refused = new ArrayList<>();
         String bound = "agent.max-members is " + limit;
@@ -60,7 +61,9 @@ final class MemberLimit {
             configured -= discovered ? 0 : added;
             if (added > free) {
                 refused.add(cluster.name());
-            } else if (discovered && added > 0 && HeapRoom.isExhaustedBy(Math.min(limit, limit - free + added + configured), heapBytes)) {
+            } else if (discovered
+                    && added > 0
+                    && HeapRoom.isExhaustedBy(Math.min(limit, limit - free + added + configured), heapBytes)) {
                 refused.add(cluster.name());
                 bound = "the heap is too small, and needs " + HeapRoom.options(Math.min(limit, wanted.memberCount()));
             } else {

@@ -1,6 +1,5 @@
 package io.quorumwatch.runtime;
 
-import io.quorumwatch.metrics.DeliveryCollector;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
@@ -26,6 +25,7 @@ import io.quorumwatch.log.EventLog;
 import io.quorumwatch.maintenance.MaintenanceManager;
 import io.quorumwatch.maintenance.MaintenanceSchedule;
 import io.quorumwatch.metrics.AnswerCollector;
+import io.quorumwatch.metrics.DeliveryCollector;
 import io.quorumwatch.metrics.MetricsBinder;
 import io.quorumwatch.metrics.MetricsLedger;
 import io.quorumwatch.notify.Notifier;

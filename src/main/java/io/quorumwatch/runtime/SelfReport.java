@@ -1,12 +1,10 @@
 package io.quorumwatch.runtime;
 
-import java.util.Set;
-import io.quorumwatch.metrics.DeliveryCollector;
-import java.util.function.Supplier;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.health.HealthAggregator;
 import io.quorumwatch.incident.journal.Journal;
+import io.quorumwatch.metrics.DeliveryCollector;
 import io.quorumwatch.metrics.MetricNames;
 import io.quorumwatch.metrics.MetricsBinder;
 import io.quorumwatch.notify.agent.DeliveryListener;
@@ -17,7 +15,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 

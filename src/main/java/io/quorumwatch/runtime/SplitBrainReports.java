@@ -1,7 +1,5 @@
 package io.quorumwatch.runtime;
 
-import java.util.stream.Stream;
-import java.time.Instant;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.VerdictState;
@@ -9,11 +7,13 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.source.discovery.FormerLeaders;
 import io.quorumwatch.state.verdict.VerdictTable;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Shows discovery whether a member's {@code split-brain-risk} has reached a person, so that its end loses no page. */
@@ -51,7 +51,10 @@ final class SplitBrainReports implements FormerLeaders {
         Page page = risk != null && risk.unplanned() && risk.severity().pages() && !undelivered.test(cluster, member)
                 ? new Page(cluster, member, risk.since())
                 : null;
-        deliveredNanos.keySet().removeIf(each -> each.cluster().equals(cluster) && each.member().equals(member) && !each.equals(page));
+        deliveredNanos
+                .keySet()
+                .removeIf(
+                        each -> each.cluster().equals(cluster) && each.member().equals(member) && !each.equals(page));
         if (page == null) {
             return risk == null && isDisproven(cluster, member) ? Risk.NONE : Risk.UNREPORTED;
         }
@@ -69,6 +72,7 @@ final class SplitBrainReports implements FormerLeaders {
 
     private boolean isDisproven(String cluster, String member) {
         return verdicts.apply(cluster).entries(RISK).stream()
-                .anyMatch(entry -> member.equals(entry.subject()) && entry.verdict().state() == VerdictState.OK);
+                .anyMatch(entry ->
+                        member.equals(entry.subject()) && entry.verdict().state() == VerdictState.OK);
     }
 }

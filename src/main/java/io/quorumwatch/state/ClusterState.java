@@ -1,8 +1,8 @@
 package io.quorumwatch.state;
 
-import io.quorumwatch.catalogue.DroppedVoter;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.DroppedVoter;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.Topology;
@@ -247,7 +247,8 @@ public final class ClusterState {
 
     /** The state before the first reading, with the voters that an earlier agent has seen dropped. */
     static ClusterState initial(WatchPlan plan, List<DroppedVoter> dropped) {
-        return unscraped(plan, LeaderHistory.NONE, ServiceHistory.NONE, DroppedVoters.restored(dropped), DataLedger.EMPTY);
+        return unscraped(
+                plan, LeaderHistory.NONE, ServiceHistory.NONE, DroppedVoters.restored(dropped), DataLedger.EMPTY);
     }
 
     /** Drops everything that has a timestamp. */

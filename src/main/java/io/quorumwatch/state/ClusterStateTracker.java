@@ -1,13 +1,12 @@
 package io.quorumwatch.state;
 
-import io.quorumwatch.catalogue.Stores;
-import io.quorumwatch.bus.ComponentHealth;
-import io.quorumwatch.bus.HealthReport;
-import java.util.function.Function;
-import io.quorumwatch.catalogue.DroppedVoter;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.AgentDoubt;
+import io.quorumwatch.bus.ComponentHealth;
+import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.catalogue.DroppedVoter;
+import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.internal.time.AgentClock;
@@ -31,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Derives each cluster's {@link ClusterState} once per reading, and publishes it by rounds on {@link LocalChannel#states}. */
@@ -151,7 +151,10 @@ public final class ClusterStateTracker extends VerticleBase {
                     && at.isBefore(now.plus(PauseDetector.JUMP))) {
                 ClusterState before = state;
                 state = before.with(
-                        reading, approvals.getOrDefault(before.plan().watched(), List.of()), findings.withStoreDown(isStoreDown(before.plan())), windows);
+                        reading,
+                        approvals.getOrDefault(before.plan().watched(), List.of()),
+                        findings.withStoreDown(isStoreDown(before.plan())),
+                        windows);
                 rounds.accept(before, state);
                 serving.accept(before, state);
             }

@@ -1,13 +1,13 @@
 package io.quorumwatch.state;
 
-import java.util.Objects;
-import io.quorumwatch.catalogue.DroppedVoter;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.DroppedVoter;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,9 @@ public final class DroppedVoters {
         for (DroppedVoter each : stored) {
             names.add(each.member());
             if (!each.id().isEmpty()) {
-                entries.put(each.member(), new Peer(each.id(), each.member(), false, each.peerUrl().isEmpty() ? null : each.peerUrl()));
+                entries.put(
+                        each.member(),
+                        new Peer(each.id(), each.member(), false, each.peerUrl().isEmpty() ? null : each.peerUrl()));
             }
         }
         return new DroppedVoters(List.of(), entries, names, false);
@@ -62,7 +64,8 @@ public final class DroppedVoters {
                 .filter(this::contains)
                 .sorted()
                 .map(name -> Optional.ofNullable(entries.get(name))
-                        .map(entry -> new DroppedVoter(name, entry.id(), Objects.requireNonNullElse(entry.peerUrl(), "")))
+                        .map(entry ->
+                                new DroppedVoter(name, entry.id(), Objects.requireNonNullElse(entry.peerUrl(), "")))
                         .orElseGet(() -> new DroppedVoter(name, "", "")))
                 .toList();
     }

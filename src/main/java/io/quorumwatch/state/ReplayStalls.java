@@ -1,9 +1,9 @@
 package io.quorumwatch.state;
 
-import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.catalogue.SignalNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

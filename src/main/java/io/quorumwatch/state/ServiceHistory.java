@@ -52,9 +52,17 @@ record ServiceHistory(
         Proof found = evidence.proof();
         boolean doubted = stalled != null && found != Proof.NONE;
         Proof proof = doubted ? Proof.NONE : found;
-        if (proof == Proof.PROVEN && cluster.findings().storeDown() && StoreDependence.isUnprovenWithoutStore(cluster)) {
+        if (proof == Proof.PROVEN
+                && cluster.findings().storeDown()
+                && StoreDependence.isUnprovenWithoutStore(cluster)) {
             Service unproven = service.reason() == Reason.STORE_DOWN ? service : new Service(Reason.STORE_DOWN, now);
-            return new ServiceHistory(unproven, now, null, false, stalled, recorder.with(cluster, Evidence.BLIND, Reason.STORE_DOWN, now));
+            return new ServiceHistory(
+                    unproven,
+                    now,
+                    null,
+                    false,
+                    stalled,
+                    recorder.with(cluster, Evidence.BLIND, Reason.STORE_DOWN, now));
         }
         if (proof == Proof.PROVEN
                 || (cluster.findings().roundProvesService(cluster, now) && showsTooLittle(cluster, evidence))) {

@@ -1,7 +1,7 @@
 package io.quorumwatch.watcher;
 
-import io.quorumwatch.catalogue.DroppedVoter;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.DroppedVoter;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.SystemClock;

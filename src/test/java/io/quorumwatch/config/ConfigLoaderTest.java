@@ -1,11 +1,11 @@
 package io.quorumwatch.config;
 
-import io.quorumwatch.config.alerting.AlertLabels;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorumwatch.config.MemberConfig.Access;
+import io.quorumwatch.config.alerting.AlertLabels;
 import io.quorumwatch.config.discovery.DiscoverConfig;
 import io.quorumwatch.config.profile.ThresholdOverride;
 import io.quorumwatch.testing.Records;
@@ -46,7 +46,8 @@ class ConfigLoaderTest {
         assertThat(config.agent().id()).isNotBlank();
         assertThat(config.agent().journalDirectory()).isAbsolute();
         assertThat(config.http()).isEqualTo(Records.httpSettings("127.0.0.1", 9745, null));
-        assertThat(config.notification()).isEqualTo(new AgentConfig.NotifySettings(List.of(), List.of()).withLabels(AlertLabels.DEFAULT));
+        assertThat(config.notification())
+                .isEqualTo(new AgentConfig.NotifySettings(List.of(), List.of()).withLabels(AlertLabels.DEFAULT));
         ClusterConfig cluster = config.clusters().get(0);
         assertThat(cluster.pollEvery()).isEqualTo(Duration.ofSeconds(2));
         assertThat(cluster.scrapeTimeout()).isEqualTo(Duration.ofMillis(1800));

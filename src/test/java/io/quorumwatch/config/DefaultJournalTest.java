@@ -34,22 +34,26 @@ class DefaultJournalTest {
     void stateInTheWorkingDirectoryIsStillUsed() throws IOException {
         Path existing = Files.createDirectories(workingDirectory.resolve("var/journal"));
 
-        assertThat(find(Map.of("HOME", home.toString(), "STATE_DIRECTORY", "/var/lib/other"))).contains(existing);
+        assertThat(find(Map.of("HOME", home.toString(), "STATE_DIRECTORY", "/var/lib/other")))
+                .contains(existing);
     }
 
     @Test
     void theUnitAndTheImageKeepTheirPath() throws IOException {
         assertThat(find(Map.of("STATE_DIRECTORY", "/var/lib/quorumwatch:/var/lib/other", "XDG_STATE_HOME", "/state")))
                 .contains(Path.of("/var/lib/quorumwatch/var/journal"));
-        assertThat(Files.readAllLines(Path.of("conf/Containerfile"))).contains("ENV STATE_DIRECTORY=/var/lib/quorumwatch");
+        assertThat(Files.readAllLines(Path.of("conf/Containerfile")))
+                .contains("ENV STATE_DIRECTORY=/var/lib/quorumwatch");
         assertThat(Files.readAllLines(Path.of("conf/quorumwatch.service"))).contains("StateDirectory=quorumwatch");
     }
 
     @Test
     void onlyAnAbsoluteXdgDirectoryReplacesTheHome() {
-        assertThat(find(Map.of("HOME", home.toString(), "XDG_STATE_HOME", "/state")).orElseThrow())
+        assertThat(find(Map.of("HOME", home.toString(), "XDG_STATE_HOME", "/state"))
+                        .orElseThrow())
                 .hasParentRaw(Path.of("/state/quorumwatch"));
-        assertThat(find(Map.of("HOME", home.toString(), "XDG_STATE_HOME", "state")).orElseThrow())
+        assertThat(find(Map.of("HOME", home.toString(), "XDG_STATE_HOME", "state"))
+                        .orElseThrow())
                 .startsWithRaw(home);
     }
 

@@ -1,6 +1,5 @@
 package io.quorumwatch.config;
 
-import io.quorumwatch.testing.TestClusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +12,7 @@ import io.quorumwatch.config.access.Secret;
 import io.quorumwatch.config.alerting.AlertLabels;
 import io.quorumwatch.testing.MockReceiver;
 import io.quorumwatch.testing.Records;
+import io.quorumwatch.testing.TestClusters;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

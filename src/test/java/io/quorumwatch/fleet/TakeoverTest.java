@@ -57,7 +57,8 @@ class TakeoverTest {
     }
 
     private static Incident incident(String condition, Severity severity) {
-        RankedCause cause = new RankedCause("unknown", Likelihood.POSSIBLE, List.of(), List.of(), List.of(), List.of(), "");
+        RankedCause cause =
+                new RankedCause("unknown", Likelihood.POSSIBLE, List.of(), List.of(), List.of(), List.of(), "");
         return new Incident(
                 "kv",
                 "kv-1",

@@ -1,11 +1,11 @@
 package io.quorumwatch.history;
 
-import io.quorumwatch.catalogue.DroppedVoter;
 import static io.quorumwatch.history.SampledCluster.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.quorumwatch.catalogue.DroppedVoter;
 import io.quorumwatch.internal.disk.StateDirectories;
 import io.quorumwatch.recovery.LastKnownMembers;
 import io.quorumwatch.recovery.LastKnownMembers.Entry;
@@ -67,7 +67,8 @@ class RecordFileTest {
 
     @Test
     void droppedVotersOutlastARestartAndARenameButNotAMoveToOtherServers() throws IOException {
-        List<DroppedVoter> dropped = List.of(new DroppedVoter("m1", "a1", "http://m1:2380"), new DroppedVoter("m2", "", ""));
+        List<DroppedVoter> dropped =
+                List.of(new DroppedVoter("m1", "a1", "http://m1:2380"), new DroppedVoter("m2", "", ""));
         ClusterRecords before = new ClusterRecords();
         before.configure(Map.of("kv", Set.of("m0")), Map.of());
         before.rememberDropped("kv", dropped);

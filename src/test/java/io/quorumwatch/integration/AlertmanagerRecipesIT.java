@@ -1,9 +1,9 @@
 package io.quorumwatch.integration;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.generate.Inhibitions;
 import io.quorumwatch.internal.time.SystemClock;
@@ -52,8 +52,7 @@ class AlertmanagerRecipesIT {
         ObjectNode notify = KubePrometheusStackIT.notifySection();
         try (EtcdCluster etcd = EtcdCluster.start(3);
                 AlertmanagerServer manual = withShortTimers(manualRecipe(mock.url("/manual")));
-                AlertmanagerServer stack =
-                        withShortTimers(KubePrometheusStackIT.manualSetup(mock.url("/stack")))) {
+                AlertmanagerServer stack = withShortTimers(KubePrometheusStackIT.manualSetup(mock.url("/stack")))) {
             ArrayNode urls = notify.putArray("alertmanagers");
             for (AlertmanagerServer each : List.of(manual, stack)) {
                 urls.addObject().put("url", each.address().toString()).put("absence-grace", "0s");

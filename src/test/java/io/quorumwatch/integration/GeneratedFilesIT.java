@@ -100,7 +100,8 @@ class GeneratedFilesIT {
                 AlertmanagerServer alertmanager = AlertmanagerServer.start(configuration);
                 RunningAgent agent = RunningAgent.run(
                         etcd.configuration("kv").replace("journal-directory: none", "journal-directory: journal")
-                                + "notify: {alertmanagers: [{url: '" + alertmanager.address() + "', absence-grace: 0s}]}\n",
+                                + "notify: {alertmanagers: [{url: '" + alertmanager.address()
+                                + "', absence-grace: 0s}]}\n",
                         QUICK_START);
                 PrometheusServer prometheus = PrometheusServer.start(
                         Map.of("quorumwatch", agent.address().resolve("/metrics")), rules, alertmanager.address())) {

@@ -1,14 +1,11 @@
 package io.quorumwatch.integration;
 
-import java.util.Map;
-import io.quorumwatch.testing.process.PrometheusServer;
-import io.quorumwatch.testing.process.WorkDirectory;
-import io.quorumwatch.cli.CliHarness;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.generate.Inhibitions;
 import io.quorumwatch.generate.Scope;
@@ -21,7 +18,9 @@ import io.quorumwatch.testing.process.AlertmanagerServer;
 import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.HttpProbe;
+import io.quorumwatch.testing.process.PrometheusServer;
 import io.quorumwatch.testing.process.RunningAgent;
+import io.quorumwatch.testing.process.WorkDirectory;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonArray;
@@ -30,6 +29,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -90,16 +90,26 @@ class KubePrometheusStackIT {
                 EtcdCluster etcd = EtcdCluster.start(3);
                 AlertmanagerServer alertmanager = AlertmanagerServer.start(kubePrometheusDefaults());
                 RunningAgent reaching = RunningAgent.run(etcd.quickConfiguration("reaching")
-                        + "    labels: {namespace: storage}\nnotify: {alertmanagers: ['" + alertmanager.address() + "']}");
-                RunningAgent cutOff = RunningAgent.run(
-                        etcd.quickConfiguration("cut-off") + "notify: {alertmanagers: ['" + alertmanager.address().resolve("/wrong") + "']}");
+                        + "    labels: {namespace: storage}\nnotify: {alertmanagers: ['" + alertmanager.address()
+                        + "']}");
+                RunningAgent cutOff = RunningAgent.run(etcd.quickConfiguration("cut-off") + "notify: {alertmanagers: ['"
+                        + alertmanager.address().resolve("/wrong") + "']}");
                 PrometheusServer prometheus = PrometheusServer.start(
-                        Map.of("one", reaching.address().resolve("/metrics"), "two", cutOff.address().resolve("/metrics")),
-                        files.write("rules.yaml", run(reaching, "generate", "rules").replace("interval: 10s", "interval: 1s")),
+                        Map.of(
+                                "one",
+                                reaching.address().resolve("/metrics"),
+                                "two",
+                                cutOff.address().resolve("/metrics")),
+                        files.write(
+                                "rules.yaml",
+                                run(reaching, "generate", "rules").replace("interval: 10s", "interval: 1s")),
                         alertmanager.address())) {
-            Eventually.passes("both serve", Waiting.LIMIT, () -> assertThat(prometheus.query(
-                            "quorumwatch_component_status{component='service', status='ready'} == 1"))
-                    .hasSize(2));
+            Eventually.passes(
+                    "both serve",
+                    Waiting.LIMIT,
+                    () -> assertThat(prometheus.query(
+                                    "quorumwatch_component_status{component='service', status='ready'} == 1"))
+                            .hasSize(2));
             int leader = etcd.indexOf(etcd.awaitLeader(Waiting.LIMIT));
 
             etcd.kill(etcd.follower(leader));
@@ -108,9 +118,11 @@ class KubePrometheusStackIT {
             Eventually.passes("both outages have paged", Waiting.LIMIT.multipliedBy(2), () -> {
                 assertThat(prometheus.query("quorumwatch:condition_firing:alerting{condition='cluster-not-ready'}"))
                         .hasSize(2);
-                assertThat(pages()).containsExactlyInAnyOrder("reaching critical, outage=true", "cut-off critical, outage=true");
+                assertThat(pages())
+                        .containsExactlyInAnyOrder("reaching critical, outage=true", "cut-off critical, outage=true");
             });
-            assertThat(prometheus.query("count_over_time(ALERTS{watched='reaching'}[1h])")).isEmpty();
+            assertThat(prometheus.query("count_over_time(ALERTS{watched='reaching'}[1h])"))
+                    .isEmpty();
             assertThat(run(reaching, "notify", "test", "--severity", "page")).contains("ok, routed to Critical");
         }
     }
@@ -118,7 +130,8 @@ class KubePrometheusStackIT {
     private static String run(RunningAgent agent, String... command) {
         String file = agent.files().path().resolve("quorumwatch.yaml").toString();
         return CliHarness.ofProgram()
-                .run(Stream.concat(Stream.of(command), Stream.of("--config", file)).toArray(String[]::new))
+                .run(Stream.concat(Stream.of(command), Stream.of("--config", file))
+                        .toArray(String[]::new))
                 .out();
     }
 

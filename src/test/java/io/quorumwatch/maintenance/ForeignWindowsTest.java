@@ -28,7 +28,11 @@ class ForeignWindowsTest {
 
     @Test
     void aWindowForAllClustersStillAppliesToTheSharedOnes() {
-        assertThat(here.ownPart(there.withAddresses(window())).orElseThrow().scope().clusters()).containsExactly("lab");
+        assertThat(here.ownPart(there.withAddresses(window()))
+                        .orElseThrow()
+                        .scope()
+                        .clusters())
+                .containsExactly("lab");
     }
 
     @Test

@@ -29,7 +29,9 @@ class PlannedRestartsTest {
 
     private boolean silences(WindowSet set, int second, boolean returned) {
         Instant now = Instant.ofEpochSecond(second);
-        return planned.update(set, each -> true, each -> each.toReservation(Map.of(), Duration.ZERO), each -> returned, now).stream()
+        return planned
+                .update(set, each -> true, each -> each.toReservation(Map.of(), Duration.ZERO), each -> returned, now)
+                .stream()
                 .anyMatch(each -> !each.scope().isOver(now));
     }
 

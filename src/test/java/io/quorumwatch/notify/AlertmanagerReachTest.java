@@ -1,10 +1,10 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.config.ReceiverConfig;
-import io.quorumwatch.bus.Severity;
-import io.quorumwatch.bus.IncidentCondition;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.metrics.DeliveryCollector;
 import io.quorumwatch.notify.ModelReceiver.Mode;
 import java.util.List;

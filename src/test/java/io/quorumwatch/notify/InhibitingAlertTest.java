@@ -1,13 +1,13 @@
 package io.quorumwatch.notify;
 
-import java.util.Map;
-import java.util.List;
-import io.quorumwatch.bus.Severity;
-import io.quorumwatch.bus.Outage;
-import io.quorumwatch.bus.Impact;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Outage;
+import io.quorumwatch.bus.Severity;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Some alert of the agent must outlast each paging condition, or that condition's long rule pages after the recovery. */

@@ -1,11 +1,11 @@
 package io.quorumwatch.notify;
 
-import java.util.Set;
-import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.metrics.DeliveryCollector;
 import io.quorumwatch.notify.agent.DeliveryListener;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,8 @@ final class ListenedAgent implements DeliveryListener {
     ListenedAgent(String... clusters) {
         world = new Simulation(1, clusters);
         SimulatedAgent host = world.agent();
-        dispatcher = new Dispatcher("listened", host, DeliveryStore.NONE, host, host, () -> null, this, host::after, host);
+        dispatcher =
+                new Dispatcher("listened", host, DeliveryStore.NONE, host, host, () -> null, this, host::after, host);
         dispatcher.configure(world.settings());
         dispatcher.watch(world.plans());
         host.dispatcher().configure(ReceiverConfig.settings(List.of(), null));

@@ -1,9 +1,5 @@
 package io.quorumwatch.runtime;
 
-import io.quorumwatch.config.discovery.DiscoverConfig;
-import java.nio.file.Path;
-import java.util.stream.LongStream;
-import io.quorumwatch.internal.HeapRoom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.config.AgentConfig;
@@ -13,12 +9,16 @@ import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.discovery.DiscoverConfig;
+import io.quorumwatch.internal.HeapRoom;
 import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

@@ -56,6 +56,7 @@ class SplitBrainReportsTest {
                 null,
                 severity,
                 List.of(new IncidentCondition("split-brain-risk", "m0", severity, Instant.EPOCH, true, null)),
-                List.of(new RankedCause("unknown", Likelihood.POSSIBLE, List.of(), List.of(), List.of(), List.of(), "")));
+                List.of(new RankedCause(
+                        "unknown", Likelihood.POSSIBLE, List.of(), List.of(), List.of(), List.of(), "")));
     }
 }

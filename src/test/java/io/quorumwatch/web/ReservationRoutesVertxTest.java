@@ -372,7 +372,9 @@ class ReservationRoutesVertxTest {
                 "clusters: [{name: acme, profile: etcd, members: [{name: server-2, metrics: 'http://other:2379'}]}]",
                 directory.resolve("agent.yaml"),
                 TestClusters.VOCABULARY)));
-        assertThat(write("a", "server-2", "--reserve=5m", "--holder=alice", "--silence").code()).isZero();
+        assertThat(write("a", "server-2", "--reserve=5m", "--holder=alice", "--silence")
+                        .code())
+                .isZero();
         assertThat(managers.get("c").schedule().windows()).hasSize(1);
         assertThat(otherSite.schedule().windows()).isEmpty();
 

@@ -1,6 +1,5 @@
 package io.quorumwatch.cli.check;
 
-import java.util.TreeMap;
 import io.quorumwatch.cli.check.ConfigReport.TargetLook;
 import io.quorumwatch.cli.console.Counted;
 import io.quorumwatch.cli.inspect.SignalText;
@@ -22,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

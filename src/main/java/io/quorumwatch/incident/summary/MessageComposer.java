@@ -324,7 +324,8 @@ public final class MessageComposer {
 
     /** A firewall against the agent and a full listen queue look the same, so neither an outage nor its absence is claimed. */
     private boolean failsOnlyNewConnections() {
-        return !summary.facts().has(Kind.CERTIFICATE_REJECTED) && leading.cause().equals(Condition.CONNECTIONS_FAILING.key());
+        return !summary.facts().has(Kind.CERTIFICATE_REJECTED)
+                && leading.cause().equals(Condition.CONNECTIONS_FAILING.key());
     }
 
     private String outageStart() {

@@ -1,10 +1,10 @@
 package io.quorumwatch.notify.agent;
 
-import java.util.Set;
 import io.quorumwatch.metrics.DeliveryCollector;
-import java.util.function.Supplier;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the state of delivery, on the notifier's context. Receivers are named as in {@code ReceiverNames}. */

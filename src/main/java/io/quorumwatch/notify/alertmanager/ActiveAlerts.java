@@ -1,8 +1,5 @@
 package io.quorumwatch.notify.alertmanager;
 
-import java.util.stream.IntStream;
-import java.util.Optional;
-import java.util.List;
 import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
@@ -16,7 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -36,7 +36,10 @@ public record AlertSuccession(List<Delivery> deliveries) {
         Alert alert = delivery.alert();
         Incident incident = rules.incident();
         if (lacksSuccessor(delivery, incident)) {
-            return alert.resolve(incident.at().plus(LINGER), incident.resolution(), alert.content().causes());
+            return alert.resolve(
+                    incident.at().plus(LINGER),
+                    incident.resolution(),
+                    alert.content().causes());
         }
         if (!lingers(delivery, incident.at()) || alert.audience() != Channel.ON_CALL.audience()) {
             return alert;
@@ -83,9 +86,12 @@ public record AlertSuccession(List<Delivery> deliveries) {
         // No other alert reports a page that is recovering, so only this one inhibits its rule.
         boolean recovering = successors.isEmpty()
                 ? incident.conditions().stream()
-                        .anyMatch(each -> each.firing() && each.recovering() && each.severity().pages())
+                        .anyMatch(each -> each.firing()
+                                && each.recovering()
+                                && each.severity().pages())
                 : successors.stream()
-                        .anyMatch(each -> each.alert().content().conditions().stream().allMatch(IncidentCondition::recovering));
+                        .anyMatch(each ->
+                                each.alert().content().conditions().stream().allMatch(IncidentCondition::recovering));
         return Instants.later(incident.at(), endedAt.plus(recovering ? MAX_LINGER : LINGER));
     }
 

@@ -200,7 +200,8 @@ public final class MemberDiscovery extends VerticleBase {
                 Roster roster = watched.sources().roster();
                 Roster.News news = roster.observe(watched.terms(), scrape, reading);
                 boolean failing = news == Roster.News.FAILURE;
-                boolean released = !reading.seen() && roster.review(scrape.member(), () -> formerLeaders.riskOf(name, reading.member()));
+                boolean released = !reading.seen()
+                        && roster.review(scrape.member(), () -> formerLeaders.riskOf(name, reading.member()));
                 if (news != Roster.News.NONE || released) {
                     context.runOnContext(unused -> {
                         sourcesChanged(name);

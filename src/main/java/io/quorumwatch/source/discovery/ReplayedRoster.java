@@ -38,8 +38,8 @@ public final class ReplayedRoster {
     /** Takes the next recorded inputs. Of the members that the recorder {@code watched}, only the pods and the former leaders are used. */
     public void update(RosterInputs inputs, List<MemberConfig> watched) {
         Access access = inputs.tls() ? WITH_TLS : Access.PLAIN;
-        DiscoverConfig discover =
-                new DiscoverConfig(List.of(), Path.of(""), ANY_SOURCE, "SRV", 0, access, false, inputs.memberList(), null);
+        DiscoverConfig discover = new DiscoverConfig(
+                List.of(), Path.of(""), ANY_SOURCE, "SRV", 0, access, false, inputs.memberList(), null);
         cluster = new ClusterConfig(
                 cluster.name(),
                 cluster.profile(),

@@ -1,6 +1,5 @@
 package io.quorumwatch.source.discovery;
 
-import java.util.function.Supplier;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import io.quorumwatch.bus.ClientCheck;
@@ -28,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -117,7 +117,8 @@ final class Roster {
                 .filter(member -> String.valueOf(member.metrics()).equals(member.displayUrl()))
                 .map(member -> new Stored(member.name(), member.role(), Objects.requireNonNull(member.metrics())))
                 .toList();
-        return new State(list, members, Map.copyOf(ids), losses.failures(), Set.copyOf(leaders), Map.copyOf(nodesUnderLeader));
+        return new State(
+                list, members, Map.copyOf(ids), losses.failures(), Set.copyOf(leaders), Map.copyOf(nodesUnderLeader));
     }
 
     News observe(MemberTerms terms, Look scrape, MemberReading reading) {
@@ -158,7 +159,10 @@ final class Roster {
             return false;
         }
         return switch (risk.get()) {
-            case NONE -> !ledAt.containsKey(key) && reports.values().stream().anyMatch(MemberReport::leads) && leaders.remove(key);
+            case NONE ->
+                !ledAt.containsKey(key)
+                        && reports.values().stream().anyMatch(MemberReport::leads)
+                        && leaders.remove(key);
             case UNREPORTED -> false;
             case REPORTED -> reported.add(key);
         };
@@ -167,7 +171,10 @@ final class Roster {
     /** Keeps no leader but these. */
     void keepLeadersAmong(List<MemberConfig> members) {
         Set<String> names = members.stream().map(MemberConfig::name).collect(Collectors.toSet());
-        watched.stream().filter(each -> !names.contains(each.name())).map(Roster::key).forEach(leaders::remove);
+        watched.stream()
+                .filter(each -> !names.contains(each.name()))
+                .map(Roster::key)
+                .forEach(leaders::remove);
     }
 
     /** A host can go down so soon after its server has stopped that only a client check finds the port closed. */
@@ -306,7 +313,8 @@ final class Roster {
                 && present.members().size() < cluster.parameters().committeeSize(Integer.MAX_VALUE);
         return member -> keeps
                 && leaders.contains(key(member))
-                && !(reported.contains(key(member)) && present.members().size() >= nodesUnderLeader.getOrDefault(key(member), 0))
+                && !(reported.contains(key(member))
+                        && present.members().size() >= nodesUnderLeader.getOrDefault(key(member), 0))
                 && !reports.getOrDefault(key(member), MemberReport.DOWN).up();
     }
 

@@ -159,7 +159,8 @@ final class RosterStore {
                         .distinct()
                         .toList(),
                 Stream.concat(stored.leaders().stream(), current.leaders().stream())
-                        .collect(Collectors.toSet()), nodes);
+                        .collect(Collectors.toSet()),
+                nodes);
     }
 
     private StateFile<Roster.State> file(StateDirectory in, String key) {

@@ -1,6 +1,5 @@
 package io.quorumwatch.state.data;
 
-import io.quorumwatch.state.member.Serving;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
@@ -9,6 +8,7 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.SelfReport;
 import io.quorumwatch.state.member.DiskSync;
+import io.quorumwatch.state.member.Serving;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

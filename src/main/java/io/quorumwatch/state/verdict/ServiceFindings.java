@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 public record ServiceFindings(
         @Nullable Verdict outage,
         @Nullable Verdict doubt,
-        @Nullable Instant lastRoundAt, boolean storeDown) {
+        @Nullable Instant lastRoundAt,
+        boolean storeDown) {
 
     public static final ServiceFindings NONE = new ServiceFindings(null, null, null, false);
 

@@ -23,7 +23,8 @@ final class FailureTolerance {
 
     static int of(ClusterState state, Quorum quorum, Instant now) {
         // Without its store, no member can take over from another.
-        if (state.findings().storeDown() || state.plan().serviceNeeds().everyMember()
+        if (state.findings().storeDown()
+                || state.plan().serviceNeeds().everyMember()
                 || state.members().stream()
                         .anyMatch(member -> member.up() && member.signals().get(NEEDS_EVERY_MEMBER) > 0)) {
             return 0;

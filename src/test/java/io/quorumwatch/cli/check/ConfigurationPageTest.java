@@ -1,9 +1,9 @@
 package io.quorumwatch.cli.check;
 
-import io.quorumwatch.config.DefaultJournal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.cli.CliHarness;
+import io.quorumwatch.config.DefaultJournal;
 import io.quorumwatch.testing.ManualBlocks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,8 +26,11 @@ class ConfigurationPageTest {
 
         assertThat(check.code()).isEqualTo(exitCode);
         ManualBlocks.assertCurrentCode(
-                "guide/configure.md", block, "text", (check.out() + check.err())
-        .replace(DefaultJournal.of(file).toString(), "/home/ops/.local/state/quorumwatch/5d41402abc4b")
-        .replace(directory + "/", ""));
+                "guide/configure.md",
+                block,
+                "text",
+                (check.out() + check.err())
+                        .replace(DefaultJournal.of(file).toString(), "/home/ops/.local/state/quorumwatch/5d41402abc4b")
+                        .replace(directory + "/", ""));
     }
 }

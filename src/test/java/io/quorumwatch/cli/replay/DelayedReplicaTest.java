@@ -26,7 +26,8 @@ class DelayedReplicaTest {
                             .getJsonObject("status", JsonObject.of())
                             .getJsonObject("json");
                     if (status != null) {
-                        scrape.getJsonObject("responses").put("config", JsonObject.of("status", 200, "json", JsonObject.of("ttl", 30)));
+                        scrape.getJsonObject("responses")
+                                .put("config", JsonObject.of("status", 200, "json", JsonObject.of("ttl", 30)));
                     }
                     if (status != null && scrape.getString("member").equals("m0")) {
                         status.put("tags", JsonObject.of("nofailover", nofailover));

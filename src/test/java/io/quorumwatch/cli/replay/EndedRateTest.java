@@ -16,10 +16,12 @@ class EndedRateTest {
 
     @ParameterizedTest
     @CsvSource({"10000, has recovered", "100, no success was seen on m1"})
-    void itHasRecoveredOnlyIfCommitsContinue(long commitsUntil, String expected, @TempDir Path directory) throws IOException {
+    void itHasRecoveredOnlyIfCommitsContinue(long commitsUntil, String expected, @TempDir Path directory)
+            throws IOException {
         EditedRecording recording = new EditedRecording("etcd/healthy").freeze(10, 500);
         Replayed run = recording
-                .configure(text -> text.replaceFirst("(?m)^( *)profile: .*$", "$0\n$1thresholds: {proposals-failing: 10s}"))
+                .configure(text ->
+                        text.replaceFirst("(?m)^( *)profile: .*$", "$0\n$1thresholds: {proposals-failing: 10s}"))
                 .edit(scrape -> {
                     long second = (long) recording.secondOf(scrape);
                     long failed = scrape.getString("member").equals("m1") ? 10 * Math.min(100, second) : 0;

@@ -23,7 +23,9 @@ class FailingConnectionsTest {
         Replayed idle = replay(true, 20);
         Replayed committing = replay(true, 40);
 
-        assertThat(idle.incidentAt(48).summary()).startsWith("kv may not be serving: new connections").doesNotContain("committed");
+        assertThat(idle.incidentAt(48).summary())
+                .startsWith("kv may not be serving: new connections")
+                .doesNotContain("committed");
         assertThat(committing.incidentAt(48).summary())
                 .startsWith("kv may not be serving: new connections")
                 .contains("Writes have still committed");

@@ -1,14 +1,13 @@
 package io.quorumwatch.cli.replay;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import io.quorumwatch.question.Answers;
-import io.quorumwatch.question.Answer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.blindspot.BlindSpots;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.question.Answer;
+import io.quorumwatch.question.Answers;
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.source.scrape.json.JsonResponse;
 import io.quorumwatch.testing.CustomProfiles;

@@ -1,8 +1,5 @@
 package io.quorumwatch.cli.replay;
 
-import io.quorumwatch.state.verdict.ServiceFindings;
-import io.quorumwatch.state.Service;
-import io.quorumwatch.state.ClusterState;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -33,6 +30,9 @@ import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.restart.StoreDoubt;
 import io.quorumwatch.restart.WatchedDcs;
 import io.quorumwatch.source.scrape.json.JsonResponse;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.Service;
+import io.quorumwatch.state.verdict.ServiceFindings;
 import io.quorumwatch.testing.TestClusters;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

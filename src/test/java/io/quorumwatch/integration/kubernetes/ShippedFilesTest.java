@@ -30,9 +30,7 @@ class ShippedFilesTest {
         Scope scope = Scope.builtIn().withoutSeverityLabels();
 
         assertCurrent(RULES, AlertRules.yaml(scope, null));
-        assertCurrent(
-                RULES.resolveSibling("compact-rules.yaml"),
-                AlertRules.yaml(scope.compact(), null));
+        assertCurrent(RULES.resolveSibling("compact-rules.yaml"), AlertRules.yaml(scope.compact(), null));
     }
 
     @Test

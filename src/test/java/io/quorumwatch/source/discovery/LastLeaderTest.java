@@ -1,9 +1,5 @@
 package io.quorumwatch.source.discovery;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.time.Instant;
-import io.quorumwatch.source.discovery.FormerLeaders.Risk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.cli.replay.RecordedScrapes;
@@ -14,19 +10,23 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.internal.disk.StateDirectories;
 import io.quorumwatch.profile.MemberLists;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.source.discovery.FormerLeaders.Risk;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scrapes of real faults of Patroni, up to the first member's tenth failure in a row. That member then leaves DNS. */
 @Tag("simulation")
@@ -65,7 +65,9 @@ class LastLeaderTest {
                 others.get(1),
                 new MemberConfig("new", lost.role(), URI.create("http://10.9.9.9:8008/health"), lost.access(), null));
 
-        assertThat(roster.review(lost, () -> Risk.NONE)).as("before the failover").isFalse();
+        assertThat(roster.review(lost, () -> Risk.NONE))
+                .as("before the failover")
+                .isFalse();
         assertThat(roster.review(lost, () -> Risk.UNREPORTED)).isFalse();
         assertThat(resolve("", replaced)).contains(lost);
 
@@ -80,9 +82,12 @@ class LastLeaderTest {
         MemberConfig former = play("freeze-leader");
         restart(roster.state());
         assertThat(resolve("", others)).hasSize(3);
-        assertThat(roster.review(former, () -> Risk.NONE)).as("while no other node leads").isFalse();
+        assertThat(roster.review(former, () -> Risk.NONE))
+                .as("while no other node leads")
+                .isFalse();
 
-        var unused = roster.observe(others.get(0), new MemberReport(true, null, true, true, List.of()), Instant.EPOCH, Instant.EPOCH);
+        var unused = roster.observe(
+                others.get(0), new MemberReport(true, null, true, true, List.of()), Instant.EPOCH, Instant.EPOCH);
 
         assertThat(roster.review(former, () -> Risk.UNREPORTED)).isFalse();
         assertThat(roster.review(former, () -> Risk.NONE)).isTrue();
@@ -94,7 +99,8 @@ class LastLeaderTest {
     void aReplayKeepsThePrimaryIfTheRecorderDid(boolean kept) throws Exception {
         MemberConfig lost = play("freeze-leader");
         Path directory = Path.of("src/test/resources/recordings/patroni/freeze-leader");
-        ClusterConfig recorded = TestClusters.load(directory.resolve("quorumwatch.yaml")).get(0);
+        ClusterConfig recorded =
+                TestClusters.load(directory.resolve("quorumwatch.yaml")).get(0);
         ReplayedRoster replayed = new ReplayedRoster(recorded, MemberLists.terms(Profiles.load(), recorded));
         replayed.update(new RosterInputs(List.of(), all, null, false), all);
         assertThat(replayed.resolve(Instant.EPOCH)).isEqualTo(all);

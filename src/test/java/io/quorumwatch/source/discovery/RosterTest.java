@@ -313,7 +313,8 @@ class RosterTest {
     void triesTheConfiguredAddressAgainIfAStoredListLeadsNowhere() {
         cluster = cluster(FOLLOWING.replace("10.0.0.1:", "10.0.0.9:"));
         roster.restore(
-                new Roster.State(List.of(entry(1), entry(2), entry(3)), List.of(), Map.of(), List.of(), Set.of(), Map.of()),
+                new Roster.State(
+                        List.of(entry(1), entry(2), entry(3)), List.of(), Map.of(), List.of(), Set.of(), Map.of()),
                 Objects.requireNonNull(cluster.discover()));
         voters.clear();
         voters.addAll(List.of(7, 8, 9));

@@ -65,7 +65,10 @@ public final class ChildProcess implements AutoCloseable {
         builder.environment().putAll(Programs.environment());
         // An agent without a journal-directory must not write to the developer's home.
         builder.environment().remove("STATE_DIRECTORY");
-        builder.environment().put("XDG_STATE_HOME", directory.toAbsolutePath().resolve("xdg-state").toString());
+        builder.environment()
+                .put(
+                        "XDG_STATE_HOME",
+                        directory.toAbsolutePath().resolve("xdg-state").toString());
         builder.environment().putAll(environment);
         try {
             Process process = builder.start();

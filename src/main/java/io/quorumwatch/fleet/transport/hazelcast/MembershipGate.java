@@ -1,6 +1,5 @@
 package io.quorumwatch.fleet.transport.hazelcast;
 
-import java.util.HashMap;
 import io.netty.util.NetUtil;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.PollLoop;
@@ -14,6 +13,7 @@ import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -159,7 +159,7 @@ final class MembershipGate extends VerticleBase {
                 .compose(hazelcast -> Future.any(socket.pipeTo(hazelcast), hazelcast.pipeTo(socket))
                         .eventually(hazelcast::close))
                 .andThen(ended -> piped.computeIfPresent(address, (same, count) -> count == 1 ? null : count - 1))
-.eventually(socket::close);
+                .eventually(socket::close);
     }
 
     private void refuse(NetSocket socket) {

@@ -110,7 +110,9 @@ class MembershipGateVertxTest implements MembershipGate.Admission {
             assertThat(reached).hasSize(MembershipGate.MAX_PER_ADDRESS);
         });
         send(peer, "hello");
-        time.eventually("the first is still piped", () -> assertThat(String.join("", echoed)).isEqualTo("hello"));
+        time.eventually(
+                "the first is still piped",
+                () -> assertThat(String.join("", echoed)).isEqualTo("hello"));
 
         time.await(reached.get(0).close());
         time.eventually("the end is passed on", () -> assertThat(closed).hasValue(4));
