@@ -46,6 +46,23 @@ class GenerateCommandTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "alertmanagers, --format=text, true",
+        "alertmanagers, --no-compact, false",
+        "webhooks, --format=text, false",
+        "webhooks, --compact, true"
+    })
+    void theRulesAreCompactByDefaultBesideAnAlertmanager(String receiver, String option, boolean compact) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("quorumwatch.yaml"),
+                "clusters: [{name: kv, profile: etcd, members: ['a:1']}]\nnotify: {" + receiver + ": 'http://b:1'}");
+
+        assertThat(generate("rules", "--config", file.toString(), option).out())
+                .contains(compact ? "QuorumwatchConditionFiring" : "QuorumwatchMemberDown", "severity: critical")
+                .doesNotContain("severity: page");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"rules", "tests", "inhibitions", "dashboards", "runbook"})
     void asJsonEachIsOneLineForPrograms(String what) {
         Ended ended = generate(what, "--format", "json");

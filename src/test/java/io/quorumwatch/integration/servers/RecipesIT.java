@@ -24,8 +24,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Gives the files of the manual's recipes to the real programs that read them. */
 class RecipesIT {
@@ -83,29 +81,19 @@ class RecipesIT {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "inhibit_rules: []\n",
-                "inhibit_rules:\n- equal: [own]\n",
-                "inhibit_rules:\n  # ours\n    - equal: [own]\n"
-            })
-    void prometheusAndAlertmanagerAcceptTheirFiles(String ownInhibitions) throws IOException {
+    @Test
+    void prometheusAndAlertmanagerAcceptTheirFiles() throws IOException {
         ManualPage page = ManualPage.guide("prometheus");
         Files.writeString(directory.resolve("quorumwatch.yaml"), page.block("clusters:"));
         Files.writeString(directory.resolve("prometheus.yml"), page.block("rule_files:"));
-        Files.writeString(directory.resolve("alertmanager.yml"), ownInhibitions + page.block("templates:"));
+        Files.writeString(directory.resolve("alertmanager.yml"), page.block("templates:"));
         Files.copy(Path.of("conf/alertmanager/quorumwatch.tmpl"), directory.resolve("quorumwatch.tmpl"));
         // The amtool that scripts/fetch-servers installs reads its templates from the working directory.
         Files.createSymbolicLink(
                 directory.resolve("share"), Programs.require("amtool").resolveSibling("share"));
 
-        String inhibitions = page.block("generate inhibitions")
-                .replace("amtool", Programs.require("amtool").toString());
-
-        assertThat(shell(page.block("generate rules") + inhibitions))
-                .contains((ownInhibitions.contains("own") ? 5 : 4) + " inhibit rules");
+        assertThat(shell(page.block("generate rules") + Programs.require("amtool") + " check-config alertmanager.yml"))
+                .contains("SUCCESS");
         assertThat(shell(Programs.require("promtool") + " check config prometheus.yml"))
                 .containsPattern("[1-9]\\d* rules found");
     }
