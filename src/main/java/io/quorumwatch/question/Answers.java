@@ -2,7 +2,6 @@ package io.quorumwatch.question;
 
 import io.quorumwatch.blindspot.BlindSpot;
 import io.quorumwatch.blindspot.BlindSpots;
-import io.quorumwatch.blindspot.CheckBlindSpots;
 import io.quorumwatch.blindspot.UncheckedSubjects;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Prose;
@@ -131,9 +130,6 @@ public final class Answers {
                 && new FigureText(cluster, now).of(question).isEmpty()) {
             return new Answer(question, State.UNKNOWN, List.of(withoutFigures));
         }
-        if (state == State.YES && question.proof() == Question.Proof.SERVICE && leavesWritesUntested()) {
-            return new Answer(question, state, List.of("writes are not tested"));
-        }
         // What decided the answer comes first. No member that is not working is left out.
         return new Answer(
                 question,
@@ -142,11 +138,6 @@ public final class Answers {
                                 objections.stream().filter(each -> each.state() == state),
                                 proof.stream().filter(each -> question.proof() == Question.Proof.MEMBERS))
                         .toList()));
-    }
-
-    /** Whether the profile says that writes can fail unnoticed without {@code write-check}, and the cluster has none. */
-    private boolean leavesWritesUntested() {
-        return plan.cluster().options().writeCheck() == null && CheckBlindSpots.withoutWrites(plan.catalogue()) != null;
     }
 
     /** The active conditions that a yes would contradict: those that the question lists, and those about the same thing as its proof. */

@@ -1,5 +1,7 @@
 package io.quorumwatch.question;
 
+import io.quorumwatch.blindspot.CheckBlindSpots;
+import java.util.stream.Stream;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Prose;
@@ -55,10 +57,18 @@ public final class FigureText {
         if (!values.areScraped()) {
             return "";
         }
-        return question.figures().stream()
-                .map(this::fill)
+        return Stream.concat(question.figures().stream().map(this::fill), Stream.of(untested(question)))
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(", "));
+    }
+
+    /** Qualifies the claim of service where the profile says that writes can fail unnoticed without {@code write-check}. */
+    private String untested(Question question) {
+        boolean untested = question.proof() == Question.Proof.SERVICE
+                && state.service(now).serves()
+                && state.plan().cluster().options().writeCheck() == null
+                && CheckBlindSpots.withoutWrites(state.plan().catalogue()) != null;
+        return untested ? "writes are not tested" : "";
     }
 
     private String fill(String template) {

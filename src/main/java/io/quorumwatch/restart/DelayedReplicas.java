@@ -39,6 +39,10 @@ final class DelayedReplicas {
                 .collect(Collectors.toSet());
     }
 
+    boolean contains(ObservedMember member) {
+        return names.contains(member.name());
+    }
+
     /** Whether the verdict says no more than that such a replica has no replication connection. */
     boolean explain(Verdict verdict) {
         if (names.isEmpty()) {

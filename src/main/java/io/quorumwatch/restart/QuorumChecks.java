@@ -25,6 +25,7 @@ final class QuorumChecks {
     private final RestartConditions conditions;
     private final Repairs repairs;
     private final Providers providers;
+    private final DelayedReplicas delayed;
     private final List<String> permitting;
     private final RestartText text;
     private final Instant now;
@@ -41,6 +42,7 @@ final class QuorumChecks {
         permitting = restart.permitting();
         text = restart.text();
         now = restart.now();
+        delayed = new DelayedReplicas(state, conditions, now);
     }
 
     /** Empty if the cluster tolerates the restart. */
@@ -117,7 +119,7 @@ final class QuorumChecks {
         return composer.refuse(
                         Reason.NOT_SERVING,
                         restart.voters(voter ->
-                                !voter.equals(target) && quorum.fitness().failsClients(voter)))
+                                !voter.equals(target) && !delayed.contains(voter) && quorum.fitness().failsClients(voter)))
                 .or(() -> SilentFollowerLinks.refusal(target, quorum)
                         .map(message -> composer.advice(Reason.MAJORITY_AT_RISK, List.of(target.name()), message)))
                 .or(() -> composer.refuse(
@@ -126,7 +128,7 @@ final class QuorumChecks {
                 .or(this::checkRoles)
                 // This includes the target, whose restart would erase its history, also of a dropout that has only
                 // begun.
-                .or(() -> composer.refuse(Reason.UNSTABLE, restart.voters(quorum.fitness()::blocksRoutineRestart)))
+                .or(() -> composer.refuse(Reason.UNSTABLE, restart.voters(voter -> (voter.equals(target) || !delayed.contains(voter)) && quorum.fitness().blocksRoutineRestart(voter))))
                 .or(() -> composer.refuse(
                         Reason.STALE, target.up() || target.stopped() ? List.of() : List.of(target.name())));
     }
@@ -164,7 +166,7 @@ final class QuorumChecks {
                 names(quorum.replicas(), member -> !quorum.mayVote(member) || quorum.isUnlisted(member));
         Predicate<Verdict> ignored = tolerated
                 .or(verdict -> verdict.subject() != null && nonVoters.contains(verdict.subject()))
-                .or(new DelayedReplicas(state, conditions, now)::explain);
+                .or(delayed::explain);
         List<Verdict> active = conditions.active(target.name(), ignored);
         if (active.isEmpty()) {
             return composer.refuse(Reason.UNKNOWN, keys(conditions.unknown(target.name(), ignored)));

@@ -1,5 +1,6 @@
 package io.quorumwatch.cli.replay;
 
+import io.quorumwatch.question.FigureText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -381,6 +382,6 @@ class PatroniSettingsTest {
         Answer service = new Answers(watch.snapshot(), now).all().get(0);
 
         assertThat(service.state()).isEqualTo(Answer.State.YES);
-        assertThat(service.reasons()).containsExactly("writes are not tested");
+        assertThat(new FigureText(watch.snapshot(), now).of(service.question())).endsWith("writes are not tested");
     }
 }
