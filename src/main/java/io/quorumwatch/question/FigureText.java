@@ -1,7 +1,6 @@
 package io.quorumwatch.question;
 
 import io.quorumwatch.blindspot.CheckBlindSpots;
-import java.util.stream.Stream;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Prose;
@@ -29,6 +28,7 @@ import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Fills in the figures of a question. One with an unknown value is left out. */

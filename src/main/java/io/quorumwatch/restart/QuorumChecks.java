@@ -118,8 +118,9 @@ final class QuorumChecks {
         }
         return composer.refuse(
                         Reason.NOT_SERVING,
-                        restart.voters(voter ->
-                                !voter.equals(target) && !delayed.contains(voter) && quorum.fitness().failsClients(voter)))
+                        restart.voters(voter -> !voter.equals(target)
+                                && !delayed.contains(voter)
+                                && quorum.fitness().failsClients(voter)))
                 .or(() -> SilentFollowerLinks.refusal(target, quorum)
                         .map(message -> composer.advice(Reason.MAJORITY_AT_RISK, List.of(target.name()), message)))
                 .or(() -> composer.refuse(
@@ -128,7 +129,10 @@ final class QuorumChecks {
                 .or(this::checkRoles)
                 // This includes the target, whose restart would erase its history, also of a dropout that has only
                 // begun.
-                .or(() -> composer.refuse(Reason.UNSTABLE, restart.voters(voter -> (voter.equals(target) || !delayed.contains(voter)) && quorum.fitness().blocksRoutineRestart(voter))))
+                .or(() -> composer.refuse(
+                        Reason.UNSTABLE,
+                        restart.voters(voter -> (voter.equals(target) || !delayed.contains(voter))
+                                && quorum.fitness().blocksRoutineRestart(voter))))
                 .or(() -> composer.refuse(
                         Reason.STALE, target.up() || target.stopped() ? List.of() : List.of(target.name())));
     }

@@ -52,7 +52,8 @@ class GenerateCommandTest {
         "webhooks, --format=text, false",
         "webhooks, --compact, true"
     })
-    void theRulesAreCompactByDefaultBesideAnAlertmanager(String receiver, String option, boolean compact) throws IOException {
+    void theRulesAreCompactByDefaultBesideAnAlertmanager(String receiver, String option, boolean compact)
+            throws IOException {
         Path file = Files.writeString(
                 directory.resolve("quorumwatch.yaml"),
                 "clusters: [{name: kv, profile: etcd, members: ['a:1']}]\nnotify: {" + receiver + ": 'http://b:1'}");

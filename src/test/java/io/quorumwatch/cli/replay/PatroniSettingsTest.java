@@ -1,6 +1,5 @@
 package io.quorumwatch.cli.replay;
 
-import io.quorumwatch.question.FigureText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +8,7 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.question.Answer;
 import io.quorumwatch.question.Answers;
+import io.quorumwatch.question.FigureText;
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.source.scrape.json.JsonResponse;
 import io.quorumwatch.testing.CustomProfiles;

@@ -150,6 +150,26 @@ class VaultStorageTest {
     }
 
     @Test
+    void aPageForNothingButTheStoreNamesIt() throws InvalidConfigException {
+        begin("storage: catalog");
+        ClusterState healthy = watch.clusterState();
+        IncidentLifecycle lifecycle = new IncidentLifecycle(healthy.plan());
+        for (int second = 0; second < 90; second += 2) {
+            scrape(2, null, 200);
+            ClusterState state = watch.clusterState();
+            boolean unused =
+                    lifecycle.accept(state.with(state.reading(), List.of(), ServiceFindings.NONE.withStoreDown(true)));
+            lifecycle.accept(report("no-leader"));
+            lifecycle.accept(Readiness.notReady("secrets/service", "store-down"));
+            var unusedChange = lifecycle.evaluate(now);
+        }
+
+        assertThat(lifecycle.open().summary())
+                .startsWith("secrets may not be serving: its storage backend is down")
+                .contains("Repair catalog first");
+    }
+
+    @Test
     void aCycleOfStoresIsRejected() {
         String cluster =
                 "  - {name: %s, profile: vault, parameters: {storage: %s}, members: [{name: a, metrics: 'http://%1$s:1'}]}\n";
