@@ -1,5 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.catalogue.runbook.Behaviour;
+import io.quorumwatch.state.Service;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
@@ -35,6 +37,10 @@ public final class Proposal {
     private final List<Hypothesis> hypotheses;
     private final List<Verdict> firing;
     private final Instant now;
+
+    /** The cause for a store that is down, while that alone makes the cluster not ready. It has no condition to explain. */
+    private final @Nullable String storeOutage;
+
     private final Map<CauseId, Candidate> candidates = new LinkedHashMap<>();
 
     public Proposal(CaseFile file, List<Hypothesis> hypotheses, List<Verdict> firing, Instant now) {
@@ -42,6 +48,7 @@ public final class Proposal {
         this.firing = firing;
         this.now = now;
         graph = new CauseGraph(file);
+        storeOutage = file.state().service(now).reason() == Service.Reason.STORE_DOWN ? file.runbook().causeWith(Behaviour.DCS_OUTAGE) : null;
         List<Verdict> imminent = file.verdicts().pending().stream()
                 .filter(verdict -> file.plan().periods().firesBy(verdict, now.plus(IMMINENT)))
                 .toList();
@@ -90,7 +97,7 @@ public final class Proposal {
                 && graph.explains(hypothesis.cause(), hypothesis.subject(), verdict, now);
         List<Verdict> explained = firing.stream().filter(explains).toList();
         boolean possible = likelihood == Likelihood.POSSIBLE;
-        if (explained.isEmpty() && (possible || imminent.stream().noneMatch(explains))) {
+        if (explained.isEmpty() && !hypothesis.cause().equals(storeOutage) && (possible || imminent.stream().noneMatch(explains))) {
             return;
         }
         Candidate candidate = new Candidate(
