@@ -1,16 +1,16 @@
 package io.quorumwatch.incident.diagnosis;
 
-import io.quorumwatch.catalogue.runbook.Behaviour;
-import io.quorumwatch.state.Service;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.incident.diagnosis.Candidate.Basis;
 import io.quorumwatch.incident.diagnosis.Candidate.CauseId;
 import io.quorumwatch.incident.diagnosis.Candidate.Phase;
+import io.quorumwatch.state.Service;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -48,7 +48,9 @@ public final class Proposal {
         this.firing = firing;
         this.now = now;
         graph = new CauseGraph(file);
-        storeOutage = file.state().service(now).reason() == Service.Reason.STORE_DOWN ? file.runbook().causeWith(Behaviour.DCS_OUTAGE) : null;
+        storeOutage = file.state().service(now).reason() == Service.Reason.STORE_DOWN
+                ? file.runbook().causeWith(Behaviour.DCS_OUTAGE)
+                : null;
         List<Verdict> imminent = file.verdicts().pending().stream()
                 .filter(verdict -> file.plan().periods().firesBy(verdict, now.plus(IMMINENT)))
                 .toList();
@@ -97,7 +99,9 @@ public final class Proposal {
                 && graph.explains(hypothesis.cause(), hypothesis.subject(), verdict, now);
         List<Verdict> explained = firing.stream().filter(explains).toList();
         boolean possible = likelihood == Likelihood.POSSIBLE;
-        if (explained.isEmpty() && !hypothesis.cause().equals(storeOutage) && (possible || imminent.stream().noneMatch(explains))) {
+        if (explained.isEmpty()
+                && !hypothesis.cause().equals(storeOutage)
+                && (possible || imminent.stream().noneMatch(explains))) {
             return;
         }
         Candidate candidate = new Candidate(

@@ -164,9 +164,8 @@ class VaultStorageTest {
             var unusedChange = lifecycle.evaluate(now);
         }
 
-        assertThat(lifecycle.open().summary())
-                .startsWith("secrets may not be serving: its storage backend is down")
-                .contains("Repair catalog first");
+        assertThat(lifecycle.open().summary()).startsWith("secrets may not be serving: its storage backend is down");
+        assertThat(lifecycle.open().situations().get(0).firstStep().text()).startsWith("Repair catalog first");
     }
 
     @Test
