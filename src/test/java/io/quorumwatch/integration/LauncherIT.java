@@ -35,9 +35,9 @@ class LauncherIT {
             #!/bin/sh
             for option; do
               case $option in
-                -XX:+PrintFlagsFinal) echo " size_t MaxHeapSize = $((${LIMIT_MB:-0} << 20)) UsePSAdaptiveSurvivorSizePolicy" ;;
+                -XX:+PrintFlagsFinal) echo " size_t MaxHeapSize = $((${LIMIT_MB:-1024} << 20)) UsePSAdaptiveSurvivorSizePolicy" ;;
                 -Xshare:dump) while [ -e "$HOME/hold" ]; do sleep 1; done ;;
-                -XX:DumpLoadedClassList=*) echo class >"${option#*=}" ;;
+                -XX:DumpLoadedClassList=*) echo "${LOADED:-FaultWarmUp}" >"${option#*=}" ;;
                 -XX:SharedArchiveFile=*) [ "$1" != -Xshare:dump ] || { [ -z "$FAIL" ] && echo archive >"${option#*=}"; exit; } ;;
               esac
             done
@@ -185,6 +185,38 @@ class LauncherIT {
         Files.writeString(home.resolve("lib/quorumwatch.jar"), "upgraded");
         assertThat(launch("status", Map.of())).doesNotContain("SharedArchiveFile");
         awaitArchiveAttempt();
+    }
+
+    @Test
+    void anAgentThatFailedToStartLeavesTheArchiveToTheNext() throws Exception {
+        assertThat(launch("run", Map.of("LOADED", "ConfigLoader"))).contains("DumpLoadedClassList");
+        awaitArchiveAttempt();
+        assertThat(launch("run", Map.of())).contains("DumpLoadedClassList");
+        awaitArchiveAttempt();
+        assertThat(launch("run", Map.of())).contains("SharedArchiveFile");
+    }
+
+    @Test
+    void noArchiveIsBuiltUnderATightMemoryLimit() throws Exception {
+        assertThat(launch("run", Map.of("LIMIT_MB", "300"))).contains("DumpLoadedClassList");
+        awaitArchiveAttempt();
+        assertThat(launch("run", Map.of())).doesNotContain("SharedArchiveFile");
+    }
+
+    @Test
+    void anArchiveBesideTheJarNeedsNoCache() throws Exception {
+        Files.writeString(home.resolve("lib/classes.jsa"), "archive");
+
+        assertThat(launch("run", Map.of("HOME", "/nonexistent"))).contains("lib/classes.jsa");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-XX:AOTCacheOutput=a.aot", "-XX:ArchiveClassesAtExit=a.jsa", "-Xshare:off"})
+    void theUsersOwnArchiveOptionsStandAlone(String option) throws Exception {
+        for (String variable : List.of("QUORUMWATCH_JAVA_OPTIONS", "JDK_JAVA_OPTIONS")) {
+            assertThat(launch("run", Map.of(variable, option)))
+                    .doesNotContain("-Xshare:auto", "DumpLoadedClassList", "SharedArchiveFile");
+        }
     }
 
     @Test
