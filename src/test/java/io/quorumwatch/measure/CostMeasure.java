@@ -1,7 +1,6 @@
 package io.quorumwatch.measure;
 
 import io.quorumwatch.testing.process.FreePorts;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,9 +55,9 @@ record CostMeasure(String name, int clusters, int minutes, double target) implem
                 rows.accept(probing.row(workload));
                 rows.accept(settled.against(probing, 1, workload));
             }
-            String launcher = System.getenv("BENCHMARK_BASELINE");
-            if (launcher != null && equals(PLAIN)) {
-                List<Cost> baseline = measureAgent(Path.of(launcher), workload, targets, effort, rows);
+            Installation release = Installation.baseline().orElse(null);
+            if (release != null && equals(PLAIN)) {
+                List<Cost> baseline = measureAgent(release, workload, targets, effort, rows);
                 int last = baseline.size() - 1;
                 rows.accept(agent.get(last).against(baseline.get(last), Double.NaN, workload));
             }
@@ -77,7 +76,11 @@ record CostMeasure(String name, int clusters, int minutes, double target) implem
     }
 
     private List<Cost> measureAgent(
-            @Nullable Path baseline, Workload workload, ManyTargets targets, Effort effort, Consumer<Row> rows) {
+            @Nullable Installation baseline,
+            Workload workload,
+            ManyTargets targets,
+            Effort effort,
+            Consumer<Row> rows) {
         String program = baseline == null ? "Agent" : "Baseline";
         Duration window = effort.pick(Duration.ofMinutes(1), Callers.SCRAPE_INTERVAL.plus(INTERVAL));
         int windows = effort.pick(baseline == null ? minutes : BASELINE_MINUTES, 1);

@@ -79,9 +79,10 @@ final class HostMeasure implements Measure {
                 .timeout(MeasuredAgent.TIMEOUT);
     }
 
-    private static String configuration(List<String> addresses, Path token) {
+    /** Clusters of three members, one on each of the hosts db-0 to db-2. */
+    static String configuration(List<String> addresses, Path token) {
         StringBuilder text = new StringBuilder(
-                "http: {listen: '127.0.0.1:0', reserve-token-file: '%s'}%nagent: {id: measured, journal-directory: journal}%nclusters:%n"
+                "http: {listen: '127.0.0.1:0', write-token-file: '%s'}%nagent: {id: measured, journal-directory: journal}%nclusters:%n"
                         .formatted(token));
         for (int i = 0; i < addresses.size(); i++) {
             int member = i % EtcdPage.MEMBERS;

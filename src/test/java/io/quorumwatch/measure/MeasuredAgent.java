@@ -46,19 +46,15 @@ final class MeasuredAgent implements AutoCloseable {
         this(configuration, null);
     }
 
-    /** The same with the launcher of another installation, unless that is null. */
-    MeasuredAgent(String configuration, @Nullable Path launcher) {
+    /** The same through an installation's launcher and cache, unless that is null. */
+    MeasuredAgent(String configuration, @Nullable Installation installation) {
         String file = files.write("quorumwatch.yaml", configuration).toString();
-        process = launcher == null
+        process = installation == null
                 ? AgentProcess.command(
                         files.path(),
                         GC_LOG + " " + System.getenv().getOrDefault("QUORUMWATCH_JAVA_OPTIONS", ""),
                         List.of("run", "--config", file))
-                : ChildProcess.start(
-                        "baseline",
-                        files.path(),
-                        Map.of("JAVA_HOME", System.getProperty("java.home"), "QUORUMWATCH_JAVA_OPTIONS", GC_LOG),
-                        List.of(launcher.toAbsolutePath().toString(), "run", "--config", file));
+                : installation.start(files.path(), GC_LOG, List.of("run", "--config", file));
         try {
             String started = awaitLine("agent_started", line -> line.contains("agent_started"));
             http = new HttpProbe(URI.create("http://" + new JsonObject(started).getString("listen")), TIMEOUT);
@@ -66,6 +62,22 @@ final class MeasuredAgent implements AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    /** The agent from its second start on, when the launcher has archived its classes. */
+    static MeasuredAgent restarted(String configuration, Installation installation) {
+        try (MeasuredAgent first = new MeasuredAgent(configuration, installation)) {
+            first.awaitReady();
+            Passage.of(Duration.ofSeconds(10));
+            var unused = first.process.stop(TIMEOUT);
+            installation.awaitArchives();
+        }
+        return new MeasuredAgent(configuration, installation);
+    }
+
+    /** The directory in which it runs, with its {@code quorumwatch.yaml}. */
+    Path directory() {
+        return files.path();
     }
 
     ChildProcess process() {
@@ -83,7 +95,7 @@ final class MeasuredAgent implements AutoCloseable {
     /** Waits until no cluster is starting or unknown. */
     void awaitReady() {
         var unused = Eventually.found("readiness", TIMEOUT, () -> {
-            Passage.of(Duration.ofMillis(500));
+            Passage.of(Duration.ofMillis(100));
             return http.get("/health").status() == 200 ? http : null;
         });
     }

@@ -31,6 +31,8 @@ final class Measurements {
             new DiscoveryMeasure(),
             new FailoverMeasure(),
             new HostMeasure(),
+            new StartMeasure(),
+            new InterfacesMeasure(),
             new HangingMeasure(),
             new ParserMeasure(),
             new BackfillMeasure(),

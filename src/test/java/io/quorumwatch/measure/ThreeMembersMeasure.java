@@ -53,7 +53,8 @@ record ThreeMembersMeasure(String name, boolean mutualTls) implements Measure.In
                 IdleEtcd ofAgent = new IdleEtcd(tls);
                 IdleEtcd ofAlone = new IdleEtcd(tls);
                 IdleEtcd ofProbing = new IdleEtcd(tls);
-                MeasuredAgent agent = new MeasuredAgent(ofAgent.workload().configuration(true))) {
+                MeasuredAgent agent =
+                        MeasuredAgent.restarted(ofAgent.workload().configuration(true), Installation.CURRENT)) {
             rows.accept(Row.forComparison(
                     "Agent: launch until ready", agent.timeToReady().toSeconds() + " s", agent.cryptography()));
             CompletableFuture<Cost> alone =

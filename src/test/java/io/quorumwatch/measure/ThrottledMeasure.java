@@ -20,13 +20,15 @@ final class ThrottledMeasure implements Measure.Incremental {
     @Override
     public void report(Effort effort, Consumer<Row> rows) {
         try (EtcdCluster etcd = EtcdCluster.start(EtcdPage.MEMBERS);
-                MeasuredAgent agent = new MeasuredAgent(new Workload(
-                                etcd.members().stream()
-                                        .map(member -> member.clients().getAuthority())
-                                        .toList(),
-                                Duration.ofSeconds(1),
-                                null)
-                        .configuration());
+                MeasuredAgent agent = MeasuredAgent.restarted(
+                        new Workload(
+                                        etcd.members().stream()
+                                                .map(member -> member.clients().getAuthority())
+                                                .toList(),
+                                        Duration.ofSeconds(1),
+                                        null)
+                                .configuration(),
+                        Installation.CURRENT);
                 ChildProcess throttle = Throttle.start(agent.process(), 10);
                 PrometheusServer prometheus =
                         PrometheusServer.startOn(agent.http().base(), Callers.SCRAPE_INTERVAL)) {
