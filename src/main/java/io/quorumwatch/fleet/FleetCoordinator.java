@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,10 @@ public final class FleetCoordinator extends VerticleBase {
     private final Promise<Void> handedOver = Promise.promise();
     private Map<String, String> settings = Map.of();
     private Map<String, AgentStatus> agents = Map.of();
+
+    /** The agents that have gone since the fleet was last complete. */
+    private final Set<String> missing = new TreeSet<>();
+
     private @Nullable Long leavingSinceNanos;
     private volatile FleetSnapshot snapshot;
 
@@ -210,6 +215,8 @@ public final class FleetCoordinator extends VerticleBase {
                     .addKeyValue("agents", String.join(",", live.keySet()))
                     .log("fleet_agents_changed");
         }
+        missing.addAll(agents.keySet());
+        missing.removeIf(name -> live.containsKey(name) || live.size() >= membership.expected());
         if (!live.equals(agents)) {
             agents = live;
             clusters.values().forEach(SharedCluster::markChanged);
@@ -326,7 +333,8 @@ public final class FleetCoordinator extends VerticleBase {
             return cause;
         }
         return (agents.size() == 1 ? "watching alone: " : "") + agents.size() + " of " + membership.expected()
-                + " agents connected" + (cause == null ? "" : "; " + cause);
+                + " agents connected" + (missing.isEmpty() ? "" : "; missing: " + String.join(", ", missing))
+                + (cause == null ? "" : "; " + cause);
     }
 
     private SharedCluster cluster(String name) {

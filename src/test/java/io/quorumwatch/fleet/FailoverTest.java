@@ -183,7 +183,9 @@ class FailoverTest {
         fleet.network.split(Set.of(fleet.ranked(2).name));
         fleet.faults.add(OUTAGE);
         fleet.run(15);
-        assertThat(fleet.ranked(2).coordinator.view().problem()).isEqualTo("watching alone: 1 of 3 agents connected");
+        assertThat(fleet.ranked(2).coordinator.view().problem())
+                .startsWith("watching alone: 1 of 3 agents connected; missing: ")
+                .contains(fleet.ranked(0).name, fleet.ranked(1).name);
         List<String> ids = fleet.received.stream().map(Incident::id).sorted().toList();
         assertThat(ids).hasSize(2).doesNotHaveDuplicates();
 
