@@ -360,6 +360,7 @@ paths:
                 for: {type: string, description: A duration from 10s to 24h.}
                 holder: {type: string, maxLength: 200, description: A name that identifies the caller.}
                 silence: {type: boolean, default: false, description: Whether the member's absence is planned and not notified.}
+                until_release: {type: boolean, default: false, description: Whether the reservation outlasts the member's restarts.}
       responses:
         "200":
           description: The restart is refused, and nothing was reserved.
