@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.quorumwatch.cli.agent.NativeCrypto;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.ChildProcess;
+import io.quorumwatch.testing.process.FreePorts;
 import io.quorumwatch.testing.process.HttpProbe;
 import io.quorumwatch.testing.process.Programs;
 import io.vertx.core.json.JsonObject;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs each package outside the checkout, without privileges and without the JDK's development modules. */
+/** Runs each package outside the checkout, without privileges, a home directory or the JDK's development modules. */
 @Tag("packages")
 class PackagesIT {
 
@@ -143,10 +145,19 @@ class PackagesIT {
         if (Files.getAttribute(directory, "unix:uid").equals(0)) {
             command.addAll(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
         }
-        command.addAll(List.of(launcher.toString(), "demo", "--listen", "127.0.0.1:0", "--log.format", "json"));
-        Map<String, String> environment =
-                Map.of("JAVA_HOME", System.getProperty("java.home"), "QUORUMWATCH_JAVA_OPTIONS", JRE_ONLY);
-        try (ChildProcess agent = ChildProcess.start("packaged agent", directory, environment, command)) {
+        command.addAll(List.of(launcher.toString(), "run", "--listen", "127.0.0.1:0", "--log.format", "json"));
+        Path work = Files.createDirectory(directory.resolveSibling("work"));
+        Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rwxrwxrwx"));
+        Files.writeString(
+                work.resolve("quorumwatch.yaml"),
+                "clusters: [{name: kv, profile: etcd, members: ['127.0.0.1:%d']}]"
+                        .formatted(FreePorts.takeStable(1).get(0)));
+        Map<String, String> environment = new HashMap<>(
+                Map.of("JAVA_HOME", System.getProperty("java.home"), "QUORUMWATCH_JAVA_OPTIONS", JRE_ONLY));
+        // Nobody can create a directory under a file, so this also holds without the change of user.
+        environment.put("HOME", "/dev/null/home");
+        List.of("XDG_STATE_HOME", "XDG_CACHE_HOME", "QUORUMWATCH_CACHE").forEach(name -> environment.put(name, ""));
+        try (ChildProcess agent = ChildProcess.start("packaged agent", work, environment, command)) {
             String started = agent.awaitLine("agent_started", Waiting.LIMIT, line -> line.contains("agent_started"));
             HttpProbe http = new HttpProbe(URI.create("http://" + new JsonObject(started).getString("listen")));
 
