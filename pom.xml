@@ -73,6 +73,7 @@
     <skipTests>${maven.test.skip}</skipTests>
     <skipITs>${skipTests}</skipITs>
     <unit.skip>${skipTests}</unit.skip>
+    <spotless.check.skip>${skipTests}</spotless.check.skip>
     <!-- Where the reports and the logs of started processes go. -->
     <test.output>${project.build.directory}</test.output>
     <test.java>${java.home}</test.java>
@@ -510,6 +511,14 @@
             <removeUnusedImports/>
           </java>
         </configuration>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>check</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -569,6 +578,7 @@
           <environmentVariables>
             <!-- An agent without a journal-directory must not write to the developer's home. -->
             <XDG_STATE_HOME>${project.build.directory}/xdg-state</XDG_STATE_HOME>
+            <QUORUMWATCH_CACHE>none</QUORUMWATCH_CACHE>
           </environmentVariables>
           <systemPropertyVariables>
             <!-- The test processes verify the same classes. Doing so again costs each started agent half a second. -->
@@ -1025,7 +1035,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Every test, the format check, Error Prone, NullAway, the Javadoc jar and the host project. -->
+      <!-- Every test, Error Prone, NullAway, the Javadoc jar and the host project. -->
       <id>all</id>
       <properties>
         <test.excluded-tags/>
@@ -1034,18 +1044,6 @@
       </properties>
       <build>
         <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>validate</phase>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
