@@ -47,7 +47,7 @@ final class OwnerClient {
         return response.otherwise(failure -> Answer.refusal(
                 503,
                 reserves
-                        ? "no agent that watches this cluster confirmed the reservation; it may be unavailable, or of a release without reservations"
+                        ? "no agent that watches this cluster confirmed the reservation; it may be unavailable, or need an upgrade"
                         : "no agent that watches this cluster is available",
                 "retry in a few seconds; GET /api/v1/fleet lists the agents"));
     }
