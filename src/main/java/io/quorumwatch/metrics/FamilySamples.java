@@ -12,6 +12,7 @@ import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the samples of one family. Label values follow the order of {@link MetricNames#labels()}. An instance that is kept between
@@ -25,6 +26,11 @@ final class FamilySamples {
     private final MetricMetadata metadata;
     private final SeriesCache cache;
 
+    /** Null once a sample has changed. Most families rarely do, and the client library checks all labels of each new snapshot. */
+    private @Nullable MetricSnapshot latest;
+
+    private int added;
+
     FamilySamples(MetricNames family) {
         this.family = family;
         metadata = new MetricMetadata(family.baseName(), family.help());
@@ -34,11 +40,13 @@ final class FamilySamples {
     /** Begins the next scrape. Series that are not added again disappear. */
     void begin() {
         cache.begin();
+        added = 0;
     }
 
     void add(double value, String... labelValues) {
-        SeriesCache.Series series = cache.next(labelValues);
+        SeriesCache.Series series = next(labelValues);
         if (series.sample == null || Double.compare(series.value, value) != 0) {
+            latest = null;
             series.sample = switch (family.type()) {
                 case GAUGE -> new GaugeDataPointSnapshot(value, series.labels, null);
                 case COUNTER -> new CounterDataPointSnapshot(value, series.labels, null, NO_CREATED_TIMESTAMP);
@@ -49,19 +57,33 @@ final class FamilySamples {
     }
 
     void add(Histogram histogram, String... labelValues) {
-        SeriesCache.Series series = cache.next(labelValues);
+        SeriesCache.Series series = next(labelValues);
+        latest = null;
         series.sample = new HistogramDataPointSnapshot(
                 histogram.buckets(), histogram.sum(), series.labels, Exemplars.EMPTY, NO_CREATED_TIMESTAMP);
     }
 
     /** Adds a cluster's info sample, with labels that the family does not declare. */
     void addInfo(String cluster, Map<String, String> labels) {
-        SeriesCache.Series series = cache.next(cluster);
+        SeriesCache.Series series = next(cluster);
         Labels configured = Labels.of(List.copyOf(labels.keySet()), List.copyOf(labels.values()));
+        latest = null;
         series.sample = new GaugeDataPointSnapshot(1, series.labels.merge(configured), null);
     }
 
+    private SeriesCache.Series next(String... labelValues) {
+        added++;
+        return cache.next(labelValues);
+    }
+
     MetricSnapshot snapshot() {
+        if (latest == null || latest.getDataPoints().size() != added) {
+            latest = build();
+        }
+        return latest;
+    }
+
+    private MetricSnapshot build() {
         return switch (family.type()) {
             case GAUGE -> new GaugeSnapshot(metadata, cache.finish(GaugeDataPointSnapshot.class));
             case COUNTER -> new CounterSnapshot(metadata, cache.finish(CounterDataPointSnapshot.class));

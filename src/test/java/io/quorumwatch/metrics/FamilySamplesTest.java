@@ -29,6 +29,17 @@ class FamilySamplesTest {
     }
 
     @Test
+    void reusesTheSnapshotUntilASeriesChangesOrLeaves() {
+        var unused = scrape(1);
+        MetricSnapshot first = kept.snapshot();
+
+        assertThat(scrape(1)).isSameAs(first.getDataPoints().get(0));
+        assertThat(kept.snapshot()).isSameAs(first);
+        kept.begin();
+        assertThat(kept.snapshot().getDataPoints()).isEmpty();
+    }
+
+    @Test
     void aSnapshotDependsOnNeitherEarlierNorLaterScrapes() throws IOException {
         Random random = new Random(1);
         Map<MetricSnapshot, String> expected = new LinkedHashMap<>();
