@@ -21,6 +21,7 @@ final class InterfacesMeasure implements Measure.Incremental {
             "/metrics?level=basic",
             "/api/v1/clusters",
             "/api/v1/clusters/cluster-0",
+            "/api/v1/clusters/cluster-0?advice",
             "/api/v1/clusters/cluster-0/messages",
             "/api/v1/clusters/cluster-0/safe-to-restart?member=m1",
             "/api/v1/clusters/cluster-0/outages",
@@ -42,7 +43,7 @@ final class InterfacesMeasure implements Measure.Incremental {
             "maintenance list --url URL",
             "safe-to-restart cluster-0 m1 --wait 1m --url URL",
             "safe-to-restart --host db-1 --wait 1m --url URL",
-            "roll cluster-0 --dry-run --url URL -- true",
+            "roll cluster-0 --dry-run --url URL -- echo {member}",
             "record --for 3s --to recording-RUN",
             "replay recording-0");
 
