@@ -166,6 +166,12 @@ public final class FleetCoordinator extends VerticleBase {
         return shared == null ? null : shared.deliveries();
     }
 
+    /** Whether a live agent watches other servers under this cluster's name. May be called from any thread. */
+    public boolean hasNamesakes(String cluster) {
+        SharedCluster shared = clusters.get(cluster);
+        return shared != null && shared.hasNamesakes();
+    }
+
     FleetSnapshot snapshot() {
         return snapshot;
     }

@@ -44,7 +44,7 @@ final class SharedCluster {
     private @Nullable ClusterSpec spec;
     private SortedMap<String, ClusterSpec> specs = new TreeMap<>();
     private Map<String, AgentStatus> agents = Map.of();
-    private Set<String> namesakes = Set.of();
+    private volatile Set<String> namesakes = Set.of();
     private Assignment assignment = Assignment.NONE;
     private Map<String, Opinion> opinions = Map.of();
     private List<Verdict> persisted = List.of();
@@ -361,6 +361,11 @@ final class SharedCluster {
                 ? Ownership.predecessor(opinions)
                 : null;
         return agent != null && Objects.requireNonNull(opinions.get(agent)).checkpointed() ? agent : null;
+    }
+
+    /** May be called from any thread. */
+    boolean hasNamesakes() {
+        return !namesakes.isEmpty();
     }
 
     ClusterStatus status() {

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /**
  * Recognizes the windows and reservations of an agent that watches other servers under the same name, as after a configuration was copied.
- * Other addresses alone prove nothing, because members move. So some agent must also have the cluster configured differently. Used on the
+ * Other addresses alone prove nothing, because members move. So the fleet must also have found such an agent. Used on the
  * manager's context.
  */
 final class ForeignWindows {
@@ -29,7 +29,7 @@ final class ForeignWindows {
         addresses = clusters;
     }
 
-    /** Sets the test of whether another agent has a cluster configured differently. */
+    /** Sets the test of whether another agent watches other servers under a cluster's name. */
     void useDisputes(Predicate<String> disputed) {
         isDisputed = disputed;
     }

@@ -119,7 +119,7 @@ public final class MaintenanceManager extends VerticleBase {
         fleetClusters = clusters;
     }
 
-    /** Sets the test of whether another agent has a cluster configured differently. Call before deployment. */
+    /** Sets the test of whether another agent watches other servers under a cluster's name. Call before deployment. */
     public void useDisputes(Predicate<String> isDisputed) {
         foreign.useDisputes(isDisputed);
     }

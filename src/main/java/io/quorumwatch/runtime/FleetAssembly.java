@@ -88,9 +88,7 @@ final class FleetAssembly {
         outputs.health()
                 .useOverlay(new FleetHealth(
                         coordinator, () -> outputs.board().picture().open(), observer.localHealth(), clock));
-        outputs.maintenance()
-                .useDisputes(cluster -> view().agents().stream()
-                        .anyMatch(agent -> agent.configDifferences().contains("clusters." + cluster)));
+        outputs.maintenance().useDisputes(coordinator::hasNamesakes);
         outputs.notifier().useGate(new FleetGate(coordinator));
         outputs.metrics().include(new FleetCollector(this::metrics));
     }

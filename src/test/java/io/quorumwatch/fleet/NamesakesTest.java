@@ -30,6 +30,7 @@ class NamesakesTest {
         assertThat(production.coordinator.view().agents())
                 .filteredOn(agent -> agent.configDifferences().contains("clusters." + KV))
                 .hasSize(2);
+        assertThat(fleet.nodes.values()).allMatch(node -> node.coordinator.hasNamesakes(KV));
 
         production.ownFaults.clear();
         fleet.run(15);
@@ -44,6 +45,7 @@ class NamesakesTest {
         fleet.ranked(2).coordinator.apply(SimulatedFleet.atServers());
         fleet.run(10);
         assertThat(fleet.watching()).containsExactly(fleet.ranked(0));
+        assertThat(fleet.nodes.values()).noneMatch(node -> node.coordinator.hasNamesakes(KV));
     }
 
     @Test
