@@ -61,7 +61,7 @@ public record Durations(long downMs, long degradedMs, long unseenMs, int outages
         if (downMs > 0) {
             return cluster + down(foundDown) + unseen() + ".";
         }
-        return unseenMs < MIN_UNSEEN_MS ? "" : cluster + " could not be seen for " + format(unseenMs) + ".";
+        return unseenMs < MIN_UNSEEN_MS ? "" : cluster + " was in an unknown state for " + format(unseenMs) + ".";
     }
 
     /**
@@ -80,7 +80,7 @@ public record Durations(long downMs, long degradedMs, long unseenMs, int outages
     }
 
     private String unseen() {
-        return unseenMs < MIN_UNSEEN_MS ? "" : ", and could not be seen for " + format(unseenMs);
+        return unseenMs < MIN_UNSEEN_MS ? "" : ", and was in an unknown state for " + format(unseenMs);
     }
 
     /** Formats a time with its two largest units. */

@@ -62,7 +62,7 @@ class DowntimeTest {
 
         assertThat(latest().resolved()).isTrue();
         assertThat(latest().durations().unseenMs()).isCloseTo(75_000, within(4000L));
-        assertThat(text()).contains("could not be seen for 1 min 1");
+        assertThat(text()).contains("was in an unknown state for 1 min 1");
     }
 
     @Test

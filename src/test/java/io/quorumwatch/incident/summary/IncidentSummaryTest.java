@@ -283,7 +283,7 @@ class IncidentSummaryTest {
 
         assertThat(new IncidentSummary(incident().resolvedAs(Resolution.RECOVERED, START), PLAN).text())
                 .isEqualTo(
-                        "kv has recovered. It was down for at least 4 s, was degraded for 1 min 30 s, and could not be seen"
+                        "kv has recovered. It was down for at least 4 s, was degraded for 1 min 30 s, and was in an unknown state"
                                 + " for 1 min 15 s.");
     }
 
