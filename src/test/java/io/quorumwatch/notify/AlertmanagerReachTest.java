@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.ReceiverConfig;
+import io.quorumwatch.incident.journal.Untold;
 import io.quorumwatch.metrics.DeliveryCollector;
 import io.quorumwatch.notify.ModelReceiver.Mode;
 import java.util.List;
@@ -101,6 +102,26 @@ class AlertmanagerReachTest {
         agent.run(2);
 
         assertThat(routes()).isEmpty();
+    }
+
+    @Test
+    void anOpenPortDoesNotTakeAnUndeliveredPageFromTheRulesAfterARestart() {
+        Simulation alone = new Simulation(1, "kv");
+        alone.alertmanager.mode = Mode.UNAVAILABLE;
+        alone.fire("kv", page("cluster-not-ready"));
+        alone.advance(30);
+
+        alone.kill(alone.agent());
+        alone.agent().start(alone.journal(Untold.NOTHING, List.of()), false);
+
+        for (int second = 0; second < 30; second++) {
+            alone.advance(1);
+            assertThat(alone.agent().routes.get()).noneMatch(DeliveryCollector.Route::delivering);
+        }
+        alone.fire("kv", page("cluster-not-ready"));
+        alone.alertmanager.mode = Mode.WORKS;
+        alone.advance(60);
+        assertThat(alone.agent().routes.get()).isNotEmpty().allMatch(DeliveryCollector.Route::delivering);
     }
 
     private List<String> delivered() {

@@ -13,6 +13,7 @@ import io.quorumwatch.internal.ErrorBarrier;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.internal.time.Timers;
+import io.quorumwatch.metrics.DeliveryCollector;
 import io.quorumwatch.notify.DeliveryStore.Content;
 import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.notify.agent.AgentHealth;
@@ -35,6 +36,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,8 @@ import org.jspecify.annotations.Nullable;
 /** One agent's notifier in a {@link Simulation}, with a disk that survives its restarts. */
 final class SimulatedAgent
         implements AgentClock, Transport, DeliveryStore, DeliveryGate, AgentHealth, DeliveryListener {
+
+    Supplier<List<DeliveryCollector.Route>> routes = List::of;
 
     final String name;
 
@@ -212,6 +216,11 @@ final class SimulatedAgent
             return later(failure == null ? Future.succeededFuture(Response.UNDATED) : Future.failedFuture(failure));
         }
         return link.post(destination, json, repeat);
+    }
+
+    @Override
+    public void alertmanagerRoutes(Supplier<List<DeliveryCollector.Route>> source) {
+        routes = source;
     }
 
     @Override

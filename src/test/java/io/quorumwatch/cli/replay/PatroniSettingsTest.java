@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ class PatroniSettingsTest {
     private static final String STREAMING = "'replication_state': 'streaming', 'patroni': {'name': 'b'}";
 
     private String replication = "[{'sync_state': 'quorum'}]";
+    private long dcsLastSeen = 1;
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private VirtualWatch watch = watch("a", "b");
 
@@ -88,6 +90,42 @@ class PatroniSettingsTest {
 
         assertThat(advice("b").reason().word()).isEqualTo(reason);
         assertThat(advice("c").safe()).isTrue();
+    }
+
+    /** The replica c has the tag nofailover and does not stream. The primary a may still list it as its standby. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'ttl': 30                                                 |   | false | true  | true
+            'failsafe_mode': true                                     |   | true  | false | false
+            'synchronous_mode': true, 'synchronous_mode_strict': true | b | false | false | false
+            'synchronous_mode': true, 'synchronous_mode_strict': true | c | false | false | false
+            'synchronous_mode': true                                  | c | false | false | true
+            """)
+    void aDelayedReplicaStandsInForNoOther(
+            String config, @Nullable String standby, boolean failsafe, boolean primarySafe, boolean replicaSafe) {
+        watch = watch("a", "b", "c");
+        String standbys = standby("b", "b".equals(standby) ? "sync" : "async")
+                + ("c".equals(standby) ? ", " + standby("c", "sync") : "");
+        for (int second = 0; second < 90; second++) {
+            now = now.plusSeconds(1);
+            dcsLastSeen = failsafe ? 1 : now.getEpochSecond();
+            String common = "'failsafe_mode_is_active': " + failsafe + ", ";
+            String replica = common + "'role': 'replica', 'xlog': {'received_location': 9, 'replayed_location': 9}, ";
+            scrape(
+                    "a",
+                    config,
+                    common + "'role': 'primary', 'xlog': {'location': 9}, 'patroni': {'name': 'a'}, 'replication': ["
+                            + standbys + "]");
+            scrape("b", config, replica + STREAMING + ", 'sync_standby': " + "b".equals(standby));
+            scrape(
+                    "c",
+                    config,
+                    replica + "'patroni': {'name': 'c'}, 'tags': {'nofailover': true}, 'sync_standby': "
+                            + "c".equals(standby));
+        }
+
+        assertThat(advice("a").safe()).as(advice("a").message()).isEqualTo(primarySafe);
+        assertThat(advice("b").safe()).as(advice("b").message()).isEqualTo(replicaSafe);
     }
 
     @ParameterizedTest
@@ -365,7 +403,7 @@ class PatroniSettingsTest {
 
     private void scrape(String node, String config, String status) {
         Map<String, JsonResponse> responses = Map.of(
-                "status", json("'state': 'running', 'timeline': 1, 'dcs_last_seen': 1, " + status),
+                "status", json("'state': 'running', 'timeline': 1, 'dcs_last_seen': " + dcsLastSeen + ", " + status),
                 "config", json(config),
                 "liveness", json(""));
         watch.look(RecordedLooks.of(1, now, now, node, null, 200, "", false, null, responses));
