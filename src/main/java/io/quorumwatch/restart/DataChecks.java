@@ -1,6 +1,10 @@
 package io.quorumwatch.restart;
 
+import io.quorumwatch.bus.Prose;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.RestartPolicy;
+import io.quorumwatch.catalogue.runbook.Behaviour;
+import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.DroppedVoters;
@@ -86,6 +90,38 @@ final class DataChecks {
                         List.of(target.name()),
                         cost.lastCopy() + " This ends when another member responds."))
                 : Optional.empty();
+    }
+
+    /**
+     * The first member that reaches its DCS again finds no peer there to compare itself with, so it takes the leader lock however far
+     * behind it is.
+     */
+    Optional<RestartAdvice> checkFirstAtDcs() {
+        Runbook runbook = Runbook.of(state.plan().catalogue());
+        List<String> cutOff = restart.situations().stream()
+                .filter(each -> runbook.has(each.cause(), Behaviour.DCS_LOST))
+                .flatMap(each -> each.restarts().stream())
+                .toList();
+        if (!cutOff.contains(target.name()) || !restart.leaders().isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> ahead = RestartCase.names(
+                state.members(), peer -> !peer.equals(target) && cutOff.contains(peer.name()) && !hasAllOf(peer));
+        return ahead.isEmpty()
+                ? Optional.empty()
+                : Optional.of(composer.advice(
+                        Reason.DATA_AT_RISK,
+                        List.of(target.name()),
+                        "The first member to reach the DCS again can take over, and " + target.name()
+                                + " may lack writes of " + Prose.list(ahead)
+                                + ". Restart the member with the latest data first."));
+    }
+
+    /** False if a position is unknown. */
+    private boolean hasAllOf(ObservedMember peer) {
+        return target.current(Signal.TERM) > peer.current(Signal.TERM)
+                || (!(target.current(Signal.TERM) < peer.current(Signal.TERM))
+                        && target.current(Signal.COMMIT_INDEX) >= peer.current(Signal.COMMIT_INDEX));
     }
 
     Optional<RestartAdvice> checkRefusals(Stream<RestartPolicy.Refusal> refusals) {

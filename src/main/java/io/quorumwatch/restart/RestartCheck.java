@@ -76,7 +76,8 @@ final class RestartCheck {
             return Optional.empty();
         }
         return composer.refuse(Reason.RESTART_UNDER_WAY, new RestartsUnderWay(state, target, quorum, now).members())
-                .or(data::checkLastCopy);
+                .or(data::checkLastCopy)
+                .or(data::checkFirstAtDcs);
     }
 
     private Optional<RestartAdvice> checkOwnView() {

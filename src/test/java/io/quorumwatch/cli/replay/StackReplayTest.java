@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Recordings of several real clusters on three hosts: the etcd kv, its Patroni clusters orders and billing, and the Vault secrets. */
 class StackReplayTest {
@@ -61,20 +62,15 @@ class StackReplayTest {
     @Test
     void aDependentThatCannotUseAStoreThatServesIsSentToItsLogAndThenToAnApprovedRestart() throws IOException {
         Path recording = STACKS.resolve("etcd-restore/orders");
-        ClusterConfig recorded =
-                TestClusters.load(recording.resolve("quorumwatch.yaml")).get(0);
-        Map<String, Object> parameters = new HashMap<>(recorded.parameters().values());
-        parameters.put("dcs", "kv");
         List<Situation> steps = new ArrayList<>();
 
-        new Replay(List.of(recorded.withParameters(new Parameters(parameters))), Profiles.load(), Replay.Sight.ALL)
-                .play(recording, message -> {
-                    if (message instanceof Incident incident) {
-                        incident.situations().stream()
-                                .filter(each -> each.cause().equals("dcs-unreachable"))
-                                .forEach(steps::add);
-                    }
-                });
+        withStore(recording).play(recording, message -> {
+            if (message instanceof Incident incident) {
+                incident.situations().stream()
+                        .filter(each -> each.cause().equals("dcs-unreachable"))
+                        .forEach(steps::add);
+            }
+        });
 
         Situation last = steps.get(steps.size() - 1);
         assertThat(last.firstStep().text())
@@ -83,6 +79,39 @@ class StackReplayTest {
                 .contains("credentials, certificates", "restart Patroni")
                 .doesNotContain(Procedures.REFUSAL);
         assertThat(last.restarts()).isNotEmpty();
+    }
+
+    @Test
+    void aReplicaThatIsBehindIsNotTheFirstToReachARestoredStore(@TempDir Path directory) throws IOException {
+        new EditedRecording("../stacks/etcd-restore/orders")
+                .edit(scrape -> {
+                    JsonObject wal = scrape.getJsonObject("responses", JsonObject.of())
+                            .getJsonObject("status", JsonObject.of())
+                            .getJsonObject("json", JsonObject.of())
+                            .getJsonObject("xlog");
+                    if (wal != null && scrape.getString("member").equals("db-2")) {
+                        List.of("received_location", "replayed_location")
+                                .forEach(key -> wal.put(key, wal.getLong(key) - 4096));
+                    }
+                })
+                .write(directory);
+
+        List<Incident> incidents = Replayed.of(directory, withStore(directory)).incidents();
+
+        assertThat(incidents.get(incidents.size() - 1).situations())
+                .filteredOn(each -> each.cause().equals("dcs-unreachable"))
+                .singleElement()
+                .satisfies(each -> assertThat(each.next()).contains(Procedures.REFUSAL + "db-2 now."))
+                .satisfies(each -> assertThat(each.firstStep().text()).contains("Read the Patroni log of db-1"));
+    }
+
+    private static Replay withStore(Path recording) {
+        ClusterConfig recorded =
+                TestClusters.load(recording.resolve("quorumwatch.yaml")).get(0);
+        Map<String, Object> parameters = new HashMap<>(recorded.parameters().values());
+        parameters.put("dcs", "kv");
+        return new Replay(
+                List.of(recorded.withParameters(new Parameters(parameters))), Profiles.load(), Replay.Sight.ALL);
     }
 
     private static List<JsonObject> replay(String stack) {
