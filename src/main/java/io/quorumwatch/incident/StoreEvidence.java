@@ -38,6 +38,9 @@ final class StoreEvidence {
     private IncidentBoard board = new IncidentBoard();
     private @Nullable Instant storeServesSince;
 
+    /** It does not restart the two minutes, because it also holds for recovery periods and for one late scrape. */
+    private boolean storeInDoubt;
+
     StoreEvidence(CaseFile file) {
         this.file = file;
     }
@@ -53,9 +56,10 @@ final class StoreEvidence {
         Incident incident = store == null ? null : board.open(store);
         Impact impact = incident == null ? null : incident.impact();
         boolean serves = store != null
-                && health.doubt(store) == null
+                && !health.isDown(store)
                 && (impact == null || impact.service() == Impact.Service.SERVING);
         storeServesSince = Instants.since(storeServesSince, serves, report.generatedAt());
+        storeInDoubt = store != null && health.doubt(store) != null;
         return health;
     }
 
@@ -85,7 +89,10 @@ final class StoreEvidence {
         if (!cutOff.isEmpty() && cutOff.size() == file.members().size()) {
             evidence.add(new IncidentFact(Kind.STORE_UNREACHABLE, List.of(), List.of(), null, store));
         }
-        if (!cutOff.isEmpty() && storeServesSince != null && !now.isBefore(storeServesSince.plus(SETTLED))) {
+        if (!cutOff.isEmpty()
+                && !storeInDoubt
+                && storeServesSince != null
+                && !now.isBefore(storeServesSince.plus(SETTLED))) {
             evidence.add(new IncidentFact(Kind.STORE_SERVING, cutOff, List.of(), null, store));
         }
         if (!witnesses.isEmpty()) {

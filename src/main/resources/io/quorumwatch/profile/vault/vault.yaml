@@ -168,8 +168,9 @@ restart-advice:
         If only a restart can load the new licence, check that with `vault license inspect`, and restart without approval.
   repair:
     # A node reads its storage stanza only at its start. The step permits the restart only once the store serves.
+    # A node whose health check fails with 500 counts as booting.
     - cause: storage-failing
-      despite: [storage-failing, leader-absent, quorum-lost, member-not-serving, no-serving-member, cluster-not-ready]
+      despite: [storage-failing, leader-absent, quorum-lost, member-booting, member-not-serving, no-serving-member, cluster-not-ready]
   warn:
     - {signal: leads, message: "To avoid an election without it, run `vault operator step-down` first, and ask again."}
     - {message: "{member} comes back sealed, unless it has auto-unseal."}

@@ -50,6 +50,7 @@ class VaultStorageTest {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
     private static final HealthReport NO_CLUSTERS = Aggregate.of(new TreeMap<>(), START, Map.of());
+    private static final String METRICS = "vault_core_unsealed 1\nvault_barrier_get_count 5\n";
     private static final String STORE_FIRST =
             "secrets depends on catalog, which is down. Repair catalog first; `quorumwatch explain catalog` says how."
                     + " Restart no running member until then.";
@@ -168,6 +169,33 @@ class VaultStorageTest {
         assertThat(lifecycle.open().situations().get(0).firstStep().text()).startsWith("Repair catalog first");
     }
 
+    /** As with a deleted Consul token. */
+    @ParameterizedTest
+    @CsvSource({"100, false", "124, true"})
+    void nodesThatCannotUseAStoreThatServesMayRestartAfterTwoMinutes(int seconds, boolean approved)
+            throws InvalidConfigException {
+        begin("storage: catalog");
+        IncidentLifecycle lifecycle = new IncidentLifecycle(watch.clusterState().plan());
+        JsonResponse error = json(500, "'errors': []");
+        for (int second = 0; second < seconds; second += 2) {
+            now = now.plusSeconds(2);
+            for (String node : List.of("a", "b")) {
+                Map<String, JsonResponse> responses = Map.of("health", error, "leader", error);
+                watch.look(RecordedLooks.of(1, now, now, node, null, 200, METRICS, false, null, responses));
+            }
+            boolean unused = lifecycle.accept(watch.clusterState());
+            watch.snapshot().verdicts().forEach(lifecycle::accept);
+            lifecycle.accept(report(second == 40 ? "stale" : null));
+            lifecycle.accept(Readiness.notReady("secrets/service", "no-leader"));
+            var unusedChange = lifecycle.evaluate(now);
+        }
+
+        RestartAdvice advice = RestartAdvice.of(watch.snapshot(), "b", now, Instant.MIN, store(null), lifecycle.open());
+        assertThat(advice.safe()).as(advice.message()).isEqualTo(approved);
+        assertThat(lifecycle.open().situations().get(0).firstStep().text())
+                .startsWith(approved ? "catalog is serving, but Vault still cannot use it" : "Check Vault's storage");
+    }
+
     @Test
     void aCycleOfStoresIsRejected() {
         String cluster =
@@ -199,14 +227,14 @@ class VaultStorageTest {
                 .get(0);
     }
 
-    private static DcsHealth store(@Nullable String failure) {
+    private DcsHealth store(@Nullable String failure) {
         return DcsHealth.in(report(failure));
     }
 
-    private static HealthReport report(@Nullable String failure) {
+    private HealthReport report(@Nullable String failure) {
         HealthStatus status = failure == null ? HealthStatus.READY : HealthStatus.NOT_READY;
         ComponentHealth service = new ComponentHealth("catalog/service", status, failure, START, START, true, Map.of());
-        return Aggregate.of(new TreeMap<>(Map.of(service.name(), service)), START, Map.of());
+        return Aggregate.of(new TreeMap<>(Map.of(service.name(), service)), now, Map.of());
     }
 
     private void begin(String parameters) throws InvalidConfigException {
@@ -247,8 +275,7 @@ class VaultStorageTest {
                         "'initialized': true, 'sealed': false, 'ha_connection_healthy': true, 'standby': " + !active),
                 "leader",
                 json(leaderStatus, leader));
-        String metrics = "vault_core_unsealed 1\nvault_barrier_get_count 5\n";
-        watch.look(RecordedLooks.of(1, now, now, node, null, 200, metrics, false, null, responses));
+        watch.look(RecordedLooks.of(1, now, now, node, null, 200, METRICS, false, null, responses));
     }
 
     private static ClusterConfig parse(String yaml) throws InvalidConfigException {
