@@ -94,6 +94,16 @@ final class AcceptedCauses {
                 .filter(each -> isAccepted(each, folded));
     }
 
+    /** Returns the pages of other clusters that ask to fence a member of this one, and that the receiver is about to confirm. */
+    Stream<HostMessage> beingConfirmed(String cluster) {
+        return table.all().stream()
+                .filter(each -> each.alert.pages() && each.alert.reasons().causedBy() == null)
+                .filter(each -> !each.alert.resolved() && !each.alert.cluster().equals(cluster))
+                .filter(protocol::isConfirming)
+                .flatMap(this::hostMessagesOf)
+                .filter(each -> !each.note.membersOf(cluster).isEmpty());
+    }
+
     private boolean isAccepted(HostMessage message, boolean folded) {
         Delivery delivery = message.delivery;
         if (message.note.kind() == Statement.LOST_HOST) {

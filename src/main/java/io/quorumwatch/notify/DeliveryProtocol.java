@@ -39,6 +39,14 @@ public interface DeliveryProtocol {
         return true;
     }
 
+    /** Whether {@link #hasPassedOn} is about to be known for this page, because its first request or the lookup after it is under way. */
+    default boolean isConfirming(Delivery page) {
+        return false;
+    }
+
+    /** Sets what runs after each lookup for {@link #hasPassedOn}. */
+    default void afterConfirmation(Runnable listener) {}
+
     /** Returns what a pager gets of a page for which that about this store or host stands, or null for nothing. */
     default @Nullable Alert folded(Alert page, String cause) {
         return null;

@@ -74,6 +74,14 @@ record FoldRule(
                         .allMatch(each -> beganWith(note.since(), each.since()));
     }
 
+    /** Whether the other members have a symptom that began well after the host was lost. The host may stay lost for days. */
+    boolean hasLaterSymptom(HostNote note) {
+        List<String> named = note.membersOf(plan.watched());
+        return conditions.stream()
+                .filter(each -> each.subject() == null || !named.contains(each.subject()))
+                .anyMatch(each -> each.since().isAfter(note.since().plus(LATEST_START)));
+    }
+
     /** Whether an outage of the store can account for all conditions, whenever it began. */
     boolean followsFromStore() {
         return !risksData(each -> false)

@@ -8,21 +8,27 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.notify.HeldMessage.Effect;
 import io.quorumwatch.notify.Integration.Occasion;
 import io.quorumwatch.state.host.LostHost;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the {@link FoldRule} to one receiver's messages for on-call: to a pager's pages, and to all that chat and mail would get. A
- * message is folded only while the receiver has {@linkplain AcceptedCauses accepted} that of its cause, so none waits for another. The
- * decision is derived again every second and after each delivery, and is not shared.
+ * message is folded only while the receiver has {@linkplain AcceptedCauses accepted} that of its cause, so none waits for another, apart
+ * from the {@linkplain #awaitsConfirmation confirmation} of a page on fencing. The decision is derived again every second and after each
+ * delivery, and is not shared.
  */
 final class FoldedPages {
+
+    /** A slower receiver gets both pages. */
+    private static final Duration CONFIRMED_WITHIN = Duration.ofSeconds(1);
 
     /**
      * What becomes of an alert.
@@ -35,7 +41,7 @@ final class FoldedPages {
     private enum Action {
         SEND,
         FOLD,
-        /** The agent has yet to get the fleet's incidents and receipts. It sends nothing meanwhile. */
+        /** The agent has yet to get the fleet's incidents and receipts, or a confirmation. It sends nothing meanwhile. */
         UNDECIDED
     }
 
@@ -71,6 +77,10 @@ final class FoldedPages {
         long hostLostNanos;
 
         long namedNanos;
+
+        /** When it began to wait for the confirmation of another page. */
+        @Nullable
+        Long waitingSinceNanos;
 
         Candidate(AlertRules rules, WatchPlan plan, Runnable reconcile) {
             this.rules = rules;
@@ -278,6 +288,9 @@ final class FoldedPages {
         if (host != null) {
             return Decision.foldInto(host);
         }
+        if (byHost && cause == null && awaitsConfirmation(candidate, rule)) {
+            return new Decision(Action.UNDECIDED, "");
+        }
         String left = cause == null ? candidate.cause : cause;
         return left == null || rule.isRecovering()
                 ? Decision.SEND
@@ -308,7 +321,9 @@ final class FoldedPages {
         Delivery own = onCallAlert(candidate);
         // An alert that has reported the host yields only to a page, so that no two stand for each other.
         boolean leads = own != null && own.opened && HostNote.reportedBy(own.alert) != null;
-        if (nanos - candidate.hostLostNanos >= Stores.RETURN_WITHIN.toNanos()) {
+        HostNote lost = shared.causes().lostHostOf(candidate.plan.watched());
+        if (nanos - candidate.hostLostNanos >= Stores.RETURN_WITHIN.toNanos()
+                || (lost != null && rule.hasLaterSymptom(lost))) {
             return null;
         }
         Optional<String> host = accepted.naming(candidate.plan.watched(), kind, foldedInto != null)
@@ -323,6 +338,20 @@ final class FoldedPages {
         boolean returning =
                 candidate.folded && rule.allRespond() && nanos - candidate.namedNanos < LostHost.TOGETHER.toNanos();
         return returning ? foldedInto : null;
+    }
+
+    /** The primaries of a lost host are replaced at about the same time, so the second page would overtake the confirmation of the first. */
+    private boolean awaitsConfirmation(Candidate candidate, FoldRule rule) {
+        boolean confirming = rule.needsFence()
+                && !wakes(candidate.rules.context().alias())
+                && accepted.beingConfirmed(candidate.plan.watched())
+                        .anyMatch(each -> rule.foldsInto(each.note(), each.delivery().alert));
+        if (!confirming) {
+            return false;
+        }
+        long since = Objects.requireNonNullElse(candidate.waitingSinceNanos, shared.nanos());
+        candidate.waitingSinceNanos = since;
+        return shared.nanos() - since < CONFIRMED_WITHIN.toNanos();
     }
 
     /** A pager folds only pages. People also get warnings, apart from those that they have had since before the cause. */

@@ -79,6 +79,7 @@ final class NotificationSender {
         protocol = receiver.integration().delivery(outbox, transport);
         reconciler = new Reconciler(outbox, protocol);
         pause = new Alarm(timers, shared.clock(), this::proceed);
+        protocol.afterConfirmation(this::reviewFolds);
     }
 
     Outbox outbox() {
@@ -147,6 +148,13 @@ final class NotificationSender {
         stopped = true;
         pause.cancel();
         return inFlight;
+    }
+
+    private void reviewFolds() {
+        if (!stopped) {
+            reconciler.folds().review();
+            wake();
+        }
     }
 
     private void proceed() {

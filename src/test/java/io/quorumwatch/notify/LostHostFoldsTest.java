@@ -66,6 +66,27 @@ class LostHostFoldsTest {
     }
 
     @Test
+    void primariesThatAreReplacedAtTheSameMomentWakeOnce() {
+        failOverAtOnce();
+        run(120);
+
+        assertWoken("a");
+    }
+
+    @Test
+    void aSuppressedPageDoesNotHoldUpOneOfTheSameMoment() {
+        person.silence("a");
+        failOverAtOnce();
+        run(1);
+
+        assertThat(world.alertmanager.open())
+                .filteredOn(
+                        each -> each.cluster().equals("b") && each.severity().pages())
+                .singleElement()
+                .satisfies(each -> assertThat(each.key()).doesNotContain("caused_by"));
+    }
+
+    @Test
     void aWarningStandsForNoPageAndYieldsToIt() {
         loseHost();
         run(200);
@@ -138,6 +159,16 @@ class LostHostFoldsTest {
     }
 
     @Test
+    void aSymptomOfTheOtherMembersThatBeginsMuchLaterIsSent() {
+        bothFailOver();
+        run(600);
+        silent("c", new IncidentCondition("leader-churn", null, Severity.WARNING, now(), true, null));
+        run(15);
+
+        assertThat(world.slack.news()).containsExactly("a page", "c warning");
+    }
+
+    @Test
     void whateverStillHoldsIsSentWhenTheFirstAlertEnds() {
         bothFailOver();
         run(200);
@@ -190,6 +221,13 @@ class LostHostFoldsTest {
         run(5);
         silent("b", formerLeader());
         run(30);
+    }
+
+    private void failOverAtOnce() {
+        loseHost();
+        run(30);
+        silent("a", formerLeader());
+        silent("b", formerLeader());
     }
 
     private IncidentCondition formerLeader() {

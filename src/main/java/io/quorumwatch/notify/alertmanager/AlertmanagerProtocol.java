@@ -105,6 +105,16 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
         return audiblePages.wasAudible(cluster, channel, causeStart);
     }
 
+    @Override
+    public boolean isConfirming(Delivery page) {
+        return isNewPage(page) ? !outbox.attempts().isFailing() : audiblePages.awaitsFirstLookup(page);
+    }
+
+    @Override
+    public void afterConfirmation(Runnable listener) {
+        audiblePages.afterLookup(listener);
+    }
+
     /** The alert keeps its other labels, which inhibit the generated rules. */
     @Override
     public Alert folded(Alert page, String cause) {

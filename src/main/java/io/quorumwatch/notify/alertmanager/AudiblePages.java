@@ -47,6 +47,7 @@ final class AudiblePages {
     private int lookups;
     private boolean inFlight;
     private long dueNanos;
+    private Runnable listener = () -> {};
 
     AudiblePages(Outbox outbox, Transport transport) {
         this.outbox = outbox;
@@ -57,6 +58,14 @@ final class AudiblePages {
     boolean wasAudible(String cluster, Channel channel, Instant causeStart) {
         return causeStart.equals(audible.get(new Page(cluster, channel)))
                 || outbox.receipts().hasMark(cluster, channel, AUDIBLE, causeStart);
+    }
+
+    void afterLookup(Runnable next) {
+        listener = next;
+    }
+
+    boolean awaitsFirstLookup(Delivery page) {
+        return isUnconfirmed(page) && (!lookedUp.contains(page) || (inFlight && lookups == 1));
     }
 
     /** Reads Alertmanager's alerts if it has accepted such a page that has not been audible yet. The request delays no other. */
@@ -79,6 +88,7 @@ final class AudiblePages {
                 .onComplete(done -> {
                     inFlight = false;
                     dueNanos = shared.nanos() + (lookups < QUICK_LOOKUPS ? RETRY : RECHECK).toNanos();
+                    listener.run();
                 });
     }
 
