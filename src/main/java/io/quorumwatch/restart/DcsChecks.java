@@ -52,9 +52,14 @@ record DcsChecks(RestartCase restart, AdviceComposer composer, DcsHealth health)
         if (trailing.isEmpty()) {
             return Optional.empty();
         }
+        // After a restore of the DCS, only a restart of Patroni lets it store positions again.
+        String wayOut = restart.state().service(restart.now()).fails()
+                ? " If the DCS has served for two minutes and the nodes still cannot use it, restart the node that is furthest ahead"
+                        + " without approval."
+                : "";
         return Optional.of("The DCS has not stored the WAL position of " + Prose.list(trailing)
                 + " for more than two loop_wait, so it may reject writes. Without it, stopping " + target
                 + " can stop writes. Check that the DCS has free space and no alarm."
-                + " This ends when the DCS has current positions again.");
+                + " This ends when the DCS has current positions again." + wayOut);
     }
 }
