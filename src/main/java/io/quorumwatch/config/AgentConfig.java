@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -225,6 +226,7 @@ public record AgentConfig(
      * @param runbookUrl the runbook that notifications link to; null for the one that the agent serves
      * @param heartbeat the dead man's switch, or null
      * @param labels what the labels of all alerts share
+     * @param configuredSeverities the severity labels that the file changes, without the default
      * @hidden
      */
     public record NotifySettings(
@@ -233,9 +235,11 @@ public record AgentConfig(
             List<ReceiverConfig> receivers,
             @Nullable URI runbookUrl,
             @Nullable HeartbeatConfig heartbeat,
-            AlertLabels labels) {
+            AlertLabels labels,
+            Map<String, String> configuredSeverities) {
 
         public NotifySettings {
+            configuredSeverities = Map.copyOf(configuredSeverities);
             alertmanagers = List.copyOf(alertmanagers);
             webhooks = List.copyOf(webhooks);
             receivers = List.copyOf(receivers);
@@ -243,11 +247,19 @@ public record AgentConfig(
 
         /** Creates settings for receivers without credentials. */
         public NotifySettings(List<String> alertmanagers, List<Webhook> webhooks) {
-            this(alertmanagers, webhooks, ReceiverConfig.listOf(alertmanagers, webhooks), null, null, AlertLabels.NONE);
+            this(
+                    alertmanagers,
+                    webhooks,
+                    ReceiverConfig.listOf(alertmanagers, webhooks),
+                    null,
+                    null,
+                    AlertLabels.NONE,
+                    Map.of());
         }
 
         public NotifySettings withHeartbeat(@Nullable HeartbeatConfig changed) {
-            return new NotifySettings(alertmanagers, webhooks, receivers, runbookUrl, changed, labels);
+            return new NotifySettings(
+                    alertmanagers, webhooks, receivers, runbookUrl, changed, labels, configuredSeverities);
         }
 
         /** Whether any receiver is an Alertmanager. */
@@ -256,7 +268,11 @@ public record AgentConfig(
         }
 
         public NotifySettings withLabels(AlertLabels changed) {
-            return new NotifySettings(alertmanagers, webhooks, receivers, runbookUrl, heartbeat, changed);
+            return withLabels(changed, configuredSeverities);
+        }
+
+        NotifySettings withLabels(AlertLabels changed, Map<String, String> configured) {
+            return new NotifySettings(alertmanagers, webhooks, receivers, runbookUrl, heartbeat, changed, configured);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.alerting.AlertLabels;
 import java.util.List;
 import java.util.Map;
@@ -39,16 +40,23 @@ final class LabelsReader {
         return labels(cluster, RESERVED);
     }
 
-    static AlertLabels readShared(Section notify) {
-        return new AlertLabels(
-                labels(notify, RESERVED_IN_NOTIFY),
-                notify.environment().variable(NAMESPACE_VARIABLE),
-                severities(notify));
+    /** Adds the labels that all alerts share. */
+    static NotifySettings readShared(Section notify, NotifySettings settings) {
+        Map<String, String> installation = labels(notify, RESERVED_IN_NOTIFY);
+        Map<String, String> configured = severities(notify);
+        Map<String, String> effective = new TreeMap<>(AlertLabels.DEFAULT.severities());
+        effective.putAll(configured);
+        List.of(configured, effective)
+                .forEach(values ->
+                        values.entrySet().removeIf(each -> each.getKey().equals(each.getValue())));
+        return settings.withLabels(
+                new AlertLabels(installation, notify.environment().variable(NAMESPACE_VARIABLE), effective),
+                configured);
     }
 
     private static Map<String, String> severities(Section notify) {
         Setting setting = notify.find("severity-labels");
-        Map<String, String> values = new TreeMap<>(AlertLabels.DEFAULT.severities());
+        Map<String, String> values = new TreeMap<>();
         if (setting == null) {
             return values;
         }
@@ -66,7 +74,6 @@ final class LabelsReader {
             }
         }
         section.close();
-        values.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));
         return values;
     }
 

@@ -3,7 +3,6 @@ package io.quorumwatch.config;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.access.Secret;
-import io.quorumwatch.config.alerting.AlertLabels;
 import io.quorumwatch.config.alerting.HeartbeatConfig;
 import io.quorumwatch.config.alerting.ReceiverMatch;
 import io.quorumwatch.config.template.BodyTemplate;
@@ -39,11 +38,11 @@ final class NotifyReader {
         reader.addEmail(section.find("email"));
         Setting runbook = section.find("runbook-url");
         HeartbeatConfig heartbeat = reader.heartbeat(section.find("heartbeat"));
-        AlertLabels labels = LabelsReader.readShared(section);
+        NotifySettings settings = LabelsReader.readShared(
+                section,
+                ReceiverConfig.settings(reader.receivers, runbook == null ? null : HttpAddress.read(runbook, "/")));
         section.close();
-        return ReceiverConfig.settings(reader.receivers, runbook == null ? null : HttpAddress.read(runbook, "/"))
-                .withHeartbeat(heartbeat)
-                .withLabels(labels);
+        return settings.withHeartbeat(heartbeat);
     }
 
     private @Nullable HeartbeatConfig heartbeat(@Nullable Setting setting) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -199,7 +200,7 @@ public record ReceiverConfig(
                 .filter(each -> each.kind == Kind.WEBHOOK)
                 .map(each -> new Webhook(each.url, SecretSetting.file(each.secret)))
                 .toList();
-        return new NotifySettings(alertmanagers, webhooks, receivers, runbookUrl, null, AlertLabels.NONE);
+        return new NotifySettings(alertmanagers, webhooks, receivers, runbookUrl, null, AlertLabels.NONE, Map.of());
     }
 
     static List<ReceiverConfig> listOf(List<String> alertmanagers, List<Webhook> webhooks) {

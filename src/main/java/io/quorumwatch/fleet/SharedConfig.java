@@ -6,7 +6,6 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ClusterOptions;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.config.access.UrlHost;
-import io.quorumwatch.config.alerting.AlertLabels;
 import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.config.discovery.DiscoverConfig;
 import io.quorumwatch.config.discovery.KubernetesConfig;
@@ -53,6 +52,9 @@ public record SharedConfig(Map<String, String> settings, Map<String, ClusterSpec
                         String.valueOf(replicas),
                         "notify",
                         fingerprint(config.notification()),
+                        // The fingerprint above cannot tell the default from {page: page}.
+                        "notify.severity-labels",
+                        config.notification().labels().severity("page"),
                         "clusters",
                         digest(Stream.concat(
                                 config.clusters().stream().flatMap(SharedConfig::laterSettings),
@@ -77,16 +79,9 @@ public record SharedConfig(Map<String, String> settings, Map<String, ClusterSpec
                         + (each.email() == null ? "" : each.email().recipient()));
         // The namespace is left out, because released agents ignore it.
         Stream<?> labels = Stream.concat(
-                settings.labels().installation().entrySet().stream(), severities(settings).entrySet().stream());
+                settings.labels().installation().entrySet().stream(),
+                settings.configuredSeverities().entrySet().stream());
         return digest(Stream.concat(receivers, labels));
-    }
-
-    /** Released agents have another default, which makes a difference only to Alertmanager. */
-    private static Map<String, String> severities(AgentConfig.NotifySettings settings) {
-        Map<String, String> severities = settings.labels().severities();
-        return settings.hasAlertmanager() || !severities.equals(AlertLabels.DEFAULT.severities())
-                ? severities
-                : Map.of();
     }
 
     private static String fingerprint(ClusterConfig cluster) {

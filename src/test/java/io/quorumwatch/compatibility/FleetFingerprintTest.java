@@ -30,7 +30,9 @@ class FleetFingerprintTest {
                         .map(each -> Profiles.load().profile(each).plan(each))
                         .toList());
         Map<String, String> all = new TreeMap<>(shared.settings());
-        all.remove("clusters"); // The releases neither send nor compare it.
+        // The releases neither send nor compare these.
+        all.remove("clusters");
+        all.remove("notify.severity-labels");
         shared.clusters().forEach((name, spec) -> all.put(name, spec.fingerprint()));
         return all.toString();
     }
