@@ -20,11 +20,13 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Watchers that are verticles, and verticles with several instances. The member and Slack are mocks. */
+@Tag("slow")
 class ClusterWatcherVertxTest {
 
     private static final int INSTANCES = 4;

@@ -23,12 +23,14 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An embedded agent beside exhausted worker pools. The member and Slack are mocks. */
 @Timeout(Waiting.SECONDS)
+@Tag("slow")
 class HostWorkersVertxTest {
 
     /** No pool of the agent has this size. */

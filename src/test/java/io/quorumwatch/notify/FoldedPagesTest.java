@@ -26,12 +26,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Patroni cluster {@code db} on the store {@code kv}, with the person whom their pages wake. */
+@Tag("slow")
 class FoldedPagesTest {
 
     private final Simulation world = new Simulation(1, "kv");

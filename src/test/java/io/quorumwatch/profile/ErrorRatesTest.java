@@ -14,12 +14,14 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An alert on an error rate ends with the repair: no later because of its window, and no earlier for lack of attempts. */
+@Tag("slow")
 class ErrorRatesTest {
 
     private static final String NODE =

@@ -10,12 +10,14 @@ import io.quorumwatch.restart.RestartAdvice;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Modelled metrics of etcd, in which m0 comes back as the only member of its cluster. All members were at revision 100. */
+@Tag("slow")
 class EmptyLeaderTest {
 
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");

@@ -15,12 +15,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Longer periods for {@code cluster-not-ready} and {@code member-down}, from a model etcd's responses to the incident. */
+@Tag("slow")
 class LongerWaitsTest {
 
     private static final String OUTAGE = "cluster-not-ready: {page: 3m}";

@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Recordings of several real clusters on three hosts: the etcd kv, its Patroni clusters orders and billing, and the Vault secrets. */
+@Tag("slow")
 class StackReplayTest {
 
     private static final Path STACKS = Path.of("src/test/resources/stacks");

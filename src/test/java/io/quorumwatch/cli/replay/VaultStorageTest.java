@@ -41,11 +41,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Vault on a storage backend that fails, on made-up responses of the active node a and the standby b. */
+@Tag("slow")
 class VaultStorageTest {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");

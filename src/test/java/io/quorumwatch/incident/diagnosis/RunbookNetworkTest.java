@@ -18,9 +18,11 @@ import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.runbook.Cause;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The network between members that answer, the start of a committee, the relay, and the watcher's own sight. */
+@Tag("slow")
 class RunbookNetworkTest {
 
     /** Who does not answer us could connect both sides, if both had a bond to it. */

@@ -19,12 +19,14 @@ import io.quorumwatch.bus.Signal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Processes: stopped, never there, frozen, starved, begun anew; and the aggregator's. */
+@Tag("slow")
 class RunbookProcessTest {
 
     /** It was started again at another address, which the configuration does not know yet. */

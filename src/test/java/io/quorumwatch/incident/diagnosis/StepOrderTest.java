@@ -17,11 +17,13 @@ import io.quorumwatch.restart.RestartApprovals;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The choice of a step in modelled clusters. */
+@Tag("slow")
 class StepOrderTest {
 
     @Test

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A model of etcd's link heartbeats. Member 1 leads, and exchanges Raft messages with every other. */
+@Tag("slow")
 class LinkHeartbeatsTest {
 
     @ParameterizedTest
