@@ -171,7 +171,9 @@ class FleetRulesIT {
         String step = FleetScenario.STEP_SECONDS + "s";
         Fields test =
                 new Fields().and("interval", step).and("input_series", series).and("promql_expr_test", expectations);
-        Files.writeString(directory.resolve("rules.yaml"), AlertRules.yaml(Scope.builtIn(), null));
+        // The default labels would not tell a page from a critical alert.
+        Files.writeString(
+                directory.resolve("rules.yaml"), AlertRules.yaml(Scope.builtIn().withoutSeverityLabels(), null));
         Files.writeString(
                 directory.resolve("tests.json"),
                 Json.encode(Map.of(
