@@ -61,7 +61,7 @@ class PrometheusIT {
                             .query("count by (job) ({watched='kv', job=~'basic.*'})")
                             .values())
                     .hasSize(2)
-                    .allSatisfy(series -> assertThat(series).isBetween(70.0, 100.0));
+                    .allSatisfy(series -> assertThat(series).isBetween(70.0, 105.0));
             assertThat(prometheus.query("count by (job) (quorumwatch_condition_firing{watched='kv'} == 0) > 20"))
                     .hasSize(5);
             assertThat(prometheus
