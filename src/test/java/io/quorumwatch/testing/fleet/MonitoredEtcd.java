@@ -162,7 +162,7 @@ public final class MonitoredEtcd implements BeforeEachCallback, AfterEachCallbac
             assertThat(alertmanager.alerts())
                     .filteredOn(alert -> alert.at("/labels/watched").asText().equals("kv"))
                     .extracting(alert -> alert.at("/labels/severity").asText())
-                    .containsOnlyOnce("page");
+                    .containsOnlyOnce("critical");
             assertThat(alertmanagerNotifications()).isNotEmpty();
         });
         assertThat(notified("resolved")).isEmpty();
