@@ -26,11 +26,15 @@ record Installation(String name, Path launcher, Path jar) {
         return start(directory, javaOptions, List.of(), arguments);
     }
 
-    /** Runs a command that must succeed, and returns its CPU time in seconds. */
+    /** Runs a command and returns its CPU time in seconds. Exit code 1 is an answer too, such as that a cluster is not healthy. */
     double cpuSecondsOf(Path directory, List<String> arguments) {
         List<String> timed = List.of("bash", "-c", "TIMEFORMAT='%U %S'; time \"$@\" >/dev/null", "bash");
         try (ChildProcess command = start(directory, "", timed, arguments)) {
-            List<String> output = command.awaitSuccess(MeasuredAgent.TIMEOUT);
+            int code = command.awaitEnd(MeasuredAgent.TIMEOUT);
+            List<String> output = command.output();
+            if (code > 1) {
+                throw new AssertionError(arguments + " exited with " + code + ": " + output);
+            }
             awaitArchives();
             return Stream.of(output.get(output.size() - 1).split(" "))
                     .mapToDouble(Double::parseDouble)

@@ -41,8 +41,8 @@ final class InterfacesMeasure implements Measure.Incremental {
             "status --url URL",
             "explain --url URL",
             "maintenance list --url URL",
-            "safe-to-restart cluster-0 m1 --wait 1m --url URL",
-            "safe-to-restart --host db-1 --wait 1m --url URL",
+            "safe-to-restart cluster-0 m1 --url URL",
+            "safe-to-restart --host db-1 --url URL",
             "roll cluster-0 --dry-run --url URL -- echo {member}",
             "record --for 3s --to recording-RUN",
             "replay recording-0");
