@@ -215,6 +215,7 @@ class LauncherIT {
     void theUsersOwnArchiveOptionsStandAlone(String option) throws Exception {
         for (String variable : List.of("QUORUMWATCH_JAVA_OPTIONS", "JDK_JAVA_OPTIONS")) {
             assertThat(launch("run", Map.of(variable, option)))
+                    .contains("-Xlog:cds*=off")
                     .doesNotContain("-Xshare:auto", "DumpLoadedClassList", "SharedArchiveFile");
         }
     }
