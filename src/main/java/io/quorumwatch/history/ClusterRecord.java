@@ -50,6 +50,22 @@ record ClusterRecord(
         this(addresses, observations, null, null, List.of());
     }
 
+    ClusterRecord withAddresses(Set<String> changed) {
+        return new ClusterRecord(changed, observations, members, position, dropped);
+    }
+
+    ClusterRecord withMembers(LastKnownMembers changed) {
+        return new ClusterRecord(addresses, observations, changed, position, dropped);
+    }
+
+    ClusterRecord withPosition(StoredPosition changed) {
+        return new ClusterRecord(addresses, observations, members, changed, dropped);
+    }
+
+    ClusterRecord withDropped(List<DroppedVoter> changed) {
+        return new ClusterRecord(addresses, observations, members, position, changed);
+    }
+
     /** A record without a ledger has the positions of its recovery plans, which can include uncommitted entries. */
     @Nullable
     StoredPosition storedPosition() {

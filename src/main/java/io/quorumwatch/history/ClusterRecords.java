@@ -95,10 +95,7 @@ public final class ClusterRecords {
     synchronized void rememberPosition(String cluster, @Nullable StoredPosition position) {
         ClusterRecord known = record(cluster);
         if (position != null) {
-            records.put(
-                    cluster,
-                    new ClusterRecord(
-                            known.addresses(), known.observations(), known.members(), position, known.dropped()));
+            records.put(cluster, known.withPosition(position));
             StoredPosition before = known.position();
             boolean risen = before != null
                     && position.position() >= before.position()
@@ -116,10 +113,7 @@ public final class ClusterRecords {
     synchronized void rememberDropped(String cluster, List<DroppedVoter> dropped) {
         ClusterRecord known = record(cluster);
         if (!known.dropped().equals(dropped)) {
-            records.put(
-                    cluster,
-                    new ClusterRecord(
-                            known.addresses(), known.observations(), known.members(), known.position(), dropped));
+            records.put(cluster, known.withDropped(dropped));
             revision++;
         }
     }
@@ -128,10 +122,7 @@ public final class ClusterRecords {
     synchronized void remember(String cluster, @Nullable LastKnownMembers members) {
         ClusterRecord known = record(cluster);
         if (members != null) {
-            records.put(
-                    cluster,
-                    new ClusterRecord(
-                            known.addresses(), known.observations(), members, known.position(), known.dropped()));
+            records.put(cluster, known.withMembers(members));
             revision += members.differsFrom(known.members()) ? 1 : 0;
         }
     }
@@ -190,10 +181,7 @@ public final class ClusterRecords {
     private void identify(String cluster, Set<String> addresses) {
         ClusterRecord known = record(cluster);
         if (!known.addresses().equals(addresses)) {
-            records.put(
-                    cluster,
-                    new ClusterRecord(
-                            addresses, known.observations(), known.members(), known.position(), known.dropped()));
+            records.put(cluster, known.withAddresses(addresses));
             revision++;
         }
     }

@@ -1,6 +1,5 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.catalogue.Condition;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,7 @@ final class UndeliveredRisks {
 
     private static void add(Delivery delivery, Map<List<String>, Boolean> accepted) {
         delivery.alert().content().conditions().stream()
-                .filter(each -> each.condition().equals(Condition.SPLIT_BRAIN_RISK.key()))
+                .filter(FoldRule::isFormerLeader)
                 .flatMap(each -> Stream.ofNullable(each.subject()))
                 .forEach(member -> accepted.merge(
                         List.of(delivery.alert().cluster(), member),

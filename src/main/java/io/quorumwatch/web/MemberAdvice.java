@@ -24,7 +24,7 @@ final class MemberAdvice {
         hosts = new HostDirectory(sources);
     }
 
-    /** The advice from results that started at {@code notBefore} or later, whoever has reserved what. */
+    /** The advice from results that started at {@code notBefore} or later, without regard to active reservations. */
     RestartAdvice byRules(ClusterSnapshot cluster, String member, Instant now, Instant notBefore) {
         RestartAdvice advice = RestartAdvice.of(
                 cluster,
