@@ -66,7 +66,7 @@ final class FoldedPages {
         Runnable reconcile;
         Decision decision = Decision.SEND;
 
-        /** The store or the host that a message of this incident was last folded into. */
+        /** The store or the host that a message was last folded into; null once that fault is over, although a warning may remain. */
         @Nullable
         String cause;
 
@@ -121,6 +121,9 @@ final class FoldedPages {
         candidate.reconcile = reconcile;
         candidate.decision = decide(candidate);
         candidate.folded &= candidate.decision.action != Action.SEND;
+        if (candidate.decision.equals(Decision.SEND)) {
+            candidate.cause = null;
+        }
         byAlias.put(alias, candidate);
     }
 
@@ -273,7 +276,7 @@ final class FoldedPages {
         boolean byHost = (onLostHost || underHost) && rule.followsFromAbsence();
         if (rule.conditions().isEmpty()) {
             // Until another condition fires, an alert keeps the content that was folded.
-            return cause != null && (pager || !rule.fires()) ? Decision.foldInto(cause) : Decision.SEND;
+            return cause != null && !rule.fires() ? Decision.foldInto(cause) : Decision.SEND;
         }
         if (cause != null && rule.isRecovering() && (underStore ? byStore : byHost)) {
             return Decision.foldInto(cause);

@@ -16,9 +16,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -87,22 +89,27 @@ final class WaitingMessages {
                     .update(Stream.concat(held.stream(), uncounted).toList(), shared::notifies);
         });
         shared.activity().showWaiting(shown);
-        shared.activity().showFolded(folded(receivers));
+        showFolds(receivers);
     }
 
-    /** Returns the store of each cluster whose page is folded at some pager, and wakes a person through none. */
-    private Map<String, String> folded(Receivers receivers) {
+    /** A cluster counts as folded if its page is folded at some pager, and wakes a person through none. */
+    private void showFolds(Receivers receivers) {
         List<FoldedPages> folds = new ArrayList<>();
         receivers.forEach((receiver, sender) -> folds.add(sender.reconciler().folds()));
         Map<String, String> stores = new HashMap<>();
+        Set<String> paging = new HashSet<>();
         for (Change change : open.all()) {
-            folds.stream()
-                    .flatMap(each -> Stream.ofNullable(each.storeOf(change.alias())))
-                    .findFirst()
-                    .filter(store -> folds.stream().noneMatch(each -> each.wakes(change.alias())))
-                    .ifPresent(store -> stores.put(change.incident().watched(), store));
+            String cluster = change.incident().watched();
+            if (folds.stream().noneMatch(each -> each.wakes(change.alias()))) {
+                folds.stream()
+                        .flatMap(each -> Stream.ofNullable(each.storeOf(change.alias())))
+                        .findFirst()
+                        .ifPresent(store -> stores.put(cluster, store));
+            } else if (shared.notifies(cluster)) {
+                paging.add(cluster);
+            }
         }
-        return stores;
+        shared.activity().showFolded(stores, paging);
     }
 
     private static void add(Map<String, List<WaitingMessage>> shown, String cluster, WaitingMessage message) {

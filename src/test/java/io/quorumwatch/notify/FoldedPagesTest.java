@@ -205,6 +205,20 @@ class FoldedPagesTest {
     }
 
     @Test
+    void aFoldThatEndsDuringARestartNoLongerShows() {
+        bothGoDown();
+        recover("kv");
+        world.kill(world.agent());
+        run(200);
+        world.agent().start(world.journal(Untold.NOTHING, resolved), false);
+        world.agent().dispatcher().update(open("db"));
+        run(60);
+
+        assertThat(person.byPagerDuty).extracting(OnCallPerson.Page::cluster).containsExactly("kv", "db");
+        assertThat(world.agent().activity.inhibitions(open("db")).foldedInto()).isNull();
+    }
+
+    @Test
     void repeatedOutagesSendNoLatePage() {
         Outage repeated = new Outage(now(), true, true, false, null, null, null);
         down("kv", repeated);
@@ -302,6 +316,44 @@ class FoldedPagesTest {
         run(300);
 
         assertWoken("kv");
+    }
+
+    @Test
+    void theStoresNextOutageNeedsAnAcceptedPageOfItsOwn() {
+        IncidentCondition standing = warning("certificate-expiring", now());
+        foldAndRecoverBeside(standing);
+        world.pagerDuty.refused.put("kv", 400);
+        person.silence("kv");
+
+        down("kv", Outage.starting(now(), true));
+        run(20);
+        publish("db", Outage.starting(now(), true), Service.NOT_SERVING, List.of(), standing);
+        run(60);
+
+        assertThat(person.byPagerDuty).extracting(OnCallPerson.Page::cluster).contains("db");
+        assertThat(person.byAlertmanager).extracting(OnCallPerson.Page::cluster).contains("db");
+    }
+
+    @Test
+    void aPageLongAfterAFoldDoesNotReferToIt() {
+        IncidentCondition standing = warning("certificate-expiring", now());
+        foldAndRecoverBeside(standing);
+
+        publish("db", null, Service.SERVING, List.of(), standing, page("dcs-unreachable", now()));
+        run(60);
+
+        assertWoken("kv", "db");
+        assertThat(world.pagerDuty.last().json().encode()).doesNotContain("outage of kv");
+        assertThat(world.slack.last().json().encode()).doesNotContain("outage of kv");
+        assertThat(world.agent().activity.inhibitions(open("db")).foldedInto()).isNull();
+    }
+
+    @Test
+    void aClusterThatHasRecoveredIsNoLongerFolded() {
+        foldAndRecoverBeside(warning("certificate-expiring", now()));
+
+        assertThat(world.agent().activity.causedBy(open("db"))).isNull();
+        assertThat(world.agent().activity.waiting("db")).isEmpty();
     }
 
     @Test
@@ -449,6 +501,20 @@ class FoldedPagesTest {
         run(20);
         down("db", Outage.starting(now(), true));
         run(60);
+    }
+
+    /** The warning keeps the incident of {@code db} open after its outage. */
+    private void foldAndRecoverBeside(IncidentCondition standing) {
+        publish("db", null, Service.SERVING, List.of(), standing);
+        run(100);
+        down("kv", Outage.starting(now(), true));
+        run(20);
+        publish("db", Outage.starting(now(), true), Service.NOT_SERVING, List.of(), standing);
+        run(60);
+        recover("kv");
+        world.publish(incident("db", outageOf("db").ended(now()), Service.SERVING, List.of(), List.of(standing)));
+        run(600);
+        assertWoken("kv");
     }
 
     private void down(String cluster, Outage outage) {

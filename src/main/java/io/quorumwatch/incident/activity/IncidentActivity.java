@@ -39,6 +39,7 @@ public final class IncidentActivity {
     private final EventStore others = new EventStore();
     private Map<String, List<WaitingMessage>> waiting = Map.of();
     private Map<String, String> folded = Map.of();
+    private Set<String> paging = Set.of();
     private long revision;
     private volatile boolean loading;
 
@@ -205,15 +206,21 @@ public final class IncidentActivity {
         return List.copyOf(waiting.getOrDefault(cluster, List.of()));
     }
 
-    /** Replaces the stores whose pages stand for those of other clusters, by cluster. Only the changes are stored and shared, as events. */
-    public synchronized void showFolded(Map<String, String> storeByCluster) {
+    /**
+     * Replaces the stores whose pages stand for those of other clusters, by cluster. Only the changes are stored and shared, as events.
+     *
+     * @param pagingNow the clusters for which this agent wakes a person. That also ends a fold from before a restart
+     */
+    public synchronized void showFolded(Map<String, String> storeByCluster, Set<String> pagingNow) {
         for (Incident incident : open.values()) {
             String cause = storeByCluster.get(incident.watched());
-            if (cause != null || folded.containsKey(incident.watched())) {
+            boolean beginsToPage = pagingNow.contains(incident.watched()) && !paging.contains(incident.watched());
+            if (cause != null || folded.containsKey(incident.watched()) || beginsToPage) {
                 inhibitions(incident).changeOfFold(cause).ifPresent(this::add);
             }
         }
         folded = storeByCluster;
+        paging = pagingNow;
     }
 
     /** Returns the store whose page stands for that of the incident, or null. */

@@ -10,6 +10,7 @@ import io.quorumwatch.bus.Severity;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -49,10 +50,10 @@ class InhibitionsTest {
     @Test
     void aFoldThatEndsWithItsFaultIsKeptAcrossARestart() {
         activity.update(outage(0, null));
-        activity.showFolded(Map.of("db", "kv"));
-        activity.showFolded(Map.of("db", "kv"));
+        activity.showFolded(Map.of("db", "kv"), Set.of());
+        activity.showFolded(Map.of("db", "kv"), Set.of());
         activity.update(incident(9));
-        activity.showFolded(Map.of());
+        activity.showFolded(Map.of(), Set.of());
         Incident resolved = resolve().incident();
 
         IncidentActivity restored = new IncidentActivity();
@@ -64,8 +65,8 @@ class InhibitionsTest {
     @Test
     void aPageThatIsUnfoldedNoLongerCountsAsFolded() {
         activity.update(outage(0, null));
-        activity.showFolded(Map.of("db", "kv"));
-        activity.showFolded(Map.of());
+        activity.showFolded(Map.of("db", "kv"), Set.of());
+        activity.showFolded(Map.of(), Set.of());
 
         assertThat(resolve().foldedInto()).isNull();
     }
