@@ -137,7 +137,9 @@ record FoldRule(
                 .flatMap(fact -> fact.members().stream())
                 .toList();
         if (!followsFromStore()) {
-            return stopped.isEmpty() ? "Own fault" : "Own fault (" + Prose.list(stopped) + " down)";
+            return stopped.isEmpty()
+                    ? "Not covered by the page of " + cause
+                    : "Own fault (" + Prose.list(stopped) + " down)";
         }
         if (outage != null && hasFailedAgain(outage) && !hungUntilReturn(outage)) {
             return "Down again";

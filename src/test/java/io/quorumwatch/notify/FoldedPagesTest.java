@@ -421,6 +421,15 @@ class FoldedPagesTest {
     }
 
     @Test
+    void aClusterThatTheAgentCannotSeeIsNotSaidToHaveAFaultOfItsOwn() {
+        bothGoDown();
+        publish("db", outageOf("db"), Service.NOT_SERVING, List.of(), warning("watcher-blind", now()));
+        run(5);
+
+        assertThat(world.slack.last().json().encode()).contains("Not covered by the page of kv: ");
+    }
+
+    @Test
     void aWarningThatChatHasHadForLongPreventsNoFold() {
         IncidentCondition standing = warning("certificate-expiring", now());
         publish("db", null, Service.SERVING, List.of(), standing);
