@@ -36,7 +36,7 @@ const ROWS = {
   folded: ({ subject }) => ({
     tone: 'info',
     title: `Folded into ${subject}`,
-    note: 'Its page stands for this one. Alertmanager and chat still get this alert, but no pager does.',
+    note: 'Its page stands for this one. Alertmanager still gets this alert, but no pager does.',
   }),
   'inhibition-ended': () => ({ tone: 'warning', title: 'No longer silenced or folded' }),
   acknowledged: ({ subject = '', detail }) => ({ tone: 'info', title: byAuthor('Acknowledged', subject), note: detail }),
