@@ -268,6 +268,21 @@ class LauncherIT {
         assertThat(launch("status", Map.of())).contains("SharedArchiveFile");
     }
 
+    /** With {@code DynamicUser}, systemd makes the unit's cache directory a link. */
+    @Test
+    void deletesTheArchiveOfAnEarlierBuildThroughALink() throws Exception {
+        Path cache = Files.createDirectories(home.resolve(".cache/quorumwatch"));
+        Path link = Files.createSymbolicLink(home.resolve("link"), cache);
+        File old = Files.writeString(cache.resolve("run-1.jsa"), "archive").toFile();
+        assertThat(old.setLastModified(old.lastModified() - Duration.ofDays(30).toMillis()))
+                .isTrue();
+
+        assertThat(launch("run", Map.of("QUORUMWATCH_CACHE", link.toString()))).contains("DumpLoadedClassList");
+        awaitArchiveAttempt();
+
+        assertThat(old).doesNotExist();
+    }
+
     /** An attempt ends by deleting its list of classes. */
     private void awaitArchiveAttempt() {
         Eventually.passes(
