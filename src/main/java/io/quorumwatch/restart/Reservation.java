@@ -136,9 +136,11 @@ public record Reservation(
         return !member.equals(other) && !reason.equals(RestartAdvice.Reason.ALREADY_DOWN.word());
     }
 
-    /** Whether both cannot be held at once. The same holder may reserve the same member again. */
+    /** Whether the other keeps it from being granted. The same holder may reserve a member again, and anyone may once its host is released. */
     public boolean excludes(Reservation other) {
-        return cluster.equals(other.cluster) && !(member.equals(other.member) && holder.equals(other.holder));
+        boolean released = other.host != null && !other.holdsHost();
+        return cluster.equals(other.cluster)
+                && !(member.equals(other.member) && (released || holder.equals(other.holder)));
     }
 
     /** Whether it has served its purpose, so that it ends before it expires. */

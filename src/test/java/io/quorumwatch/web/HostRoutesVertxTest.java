@@ -125,6 +125,26 @@ class HostRoutesVertxTest {
     }
 
     @Test
+    void anotherHolderMayRepairAReleasedMemberThatStaysDown() throws Exception {
+        assertThat(reserve("db-2", "ann").status()).isEqualTo(201);
+        fleet.stopMember("kv", 2);
+        assertThat(release("db-2", "holder=ann").status()).isEqualTo(200);
+        fleet.sync();
+        String member = "clusters/kv/reservations/server-2";
+
+        assertThat(fleet.send("c", "POST", member, "{\"for\": \"5m\", \"holder\": \"bob\"}", WRITE)
+                        .status())
+                .isEqualTo(201);
+        assertThat(fleet.send("c", "DELETE", member + "?holder=bob", "", WRITE).status())
+                .isEqualTo(200);
+        assertThat(advice("db-3").message()).contains("ann has released the host db-2");
+
+        assertThat(reserve("db-2", "resumed").status()).isEqualTo(201);
+        assertThat(reserve("db-2", "ann").status()).isEqualTo(409);
+        assertThat(reserve("db-3", "resumed").message()).contains("resumed has reserved the host db-2");
+    }
+
+    @Test
     void releasingNeedsTheHolderOrForceAndSucceedsIfNothingIsHeld() throws Exception {
         for (String host : List.of("db-2", "unknown")) {
             Reply nothing = release(host, "holder=ann");
