@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.FleetTraffic;
+import io.quorumwatch.notify.FoldedPagesFixture;
 import io.quorumwatch.source.discovery.KeptLeaderFixture;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.EtcdCluster;
@@ -36,6 +37,14 @@ final class FixtureWriter {
     private static final List<String> STORED =
             List.of("journal-00000001.jsonl", "deliveries.jsonl", "history/status.json", "incidents/activity.json");
 
+    private static final List<String> PLANNED_WORK = List.of(
+            "reservations-member.jsonl",
+            "reservations-held-host.jsonl",
+            "reservations.jsonl",
+            "maintenance.jsonl",
+            "history/status.json",
+            "incidents/activity.json");
+
     private FixtureWriter() {}
 
     /** Takes the release's directory of fixtures, which already has its {@code fleet.yaml}. */
@@ -50,6 +59,9 @@ final class FixtureWriter {
             writeFleetMessages(fixtures, Files.createDirectory(work.path().resolve("fleet")));
             writeJournal(fixtures.resolve("journal"), work.path().resolve("outage"));
             writeRosters(fixtures, work.path().resolve("discovery"));
+            writePlannedWork(
+                    fixtures.resolve("journal/planned-work"), work.path().resolve("planned-work"));
+            writeFolds(fixtures.resolve("journal/folds"), work.path().resolve("folds"));
         }
     }
 
@@ -118,8 +130,22 @@ final class FixtureWriter {
         } finally {
             Waiting.await(vertx.close());
         }
-        for (String file : STORED) {
-            write(fixtures.resolve(file), Files.readString(journal.resolve(file)));
+        copy(journal, STORED, fixtures);
+    }
+
+    private static void writePlannedWork(Path fixtures, Path state) throws IOException {
+        PlannedWorkFixture.write(state);
+        copy(state, PLANNED_WORK, fixtures);
+    }
+
+    private static void writeFolds(Path fixtures, Path state) throws IOException {
+        FoldedPagesFixture.write(state);
+        copy(state, List.of("deliveries.jsonl", "incidents/activity.json"), fixtures);
+    }
+
+    private static void copy(Path state, List<String> files, Path fixtures) throws IOException {
+        for (String file : files) {
+            write(fixtures.resolve(file), Files.readString(state.resolve(file)));
         }
     }
 
