@@ -25,10 +25,12 @@ public final class KeptLeaderFixture {
                 TestClusters.load(RECORDING.resolve("quorumwatch.yaml")).get(0);
         MemberTerms terms = MemberLists.terms(Profiles.load(), recorded);
         Roster roster = new Roster();
+        List<Found> found = List.of(new Found(recorded.members(), List.of()));
+        var unusedFirst = roster.resolve(cluster(), terms, found);
         RecordedScrapes.play(RECORDING, recorded, (scrape, reading) -> {
             var unused = roster.observe(terms, scrape, reading);
         });
-        var unusedMembers = roster.resolve(cluster(), terms, List.of(new Found(recorded.members(), List.of())));
+        var unusedMembers = roster.resolve(cluster(), terms, found);
         try (StateDirectory state = new StateDirectory(directory)) {
             var unusedChange = new RosterStore(state).save(RosterStore.key(cluster()), roster.state());
         }
