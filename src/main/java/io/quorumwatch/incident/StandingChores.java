@@ -30,7 +30,8 @@ final class StandingChores implements Wait {
             Backup.CONDITION,
             Backup.UNREADABLE,
             Condition.CERTIFICATE_EXPIRING.key(),
-            Condition.ATTESTATION_EXPIRING.key());
+            Condition.ATTESTATION_EXPIRING.key(),
+            Condition.VOTERS_SHARE_HOST.key());
 
     /** People are not notified of a shorter restart, so it needs no resolution. */
     private static final Duration BRIEF = ReceiverConfig.DEFAULT_ABSENCE_GRACE;
