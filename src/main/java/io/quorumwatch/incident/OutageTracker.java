@@ -11,6 +11,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Periods;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.health.LongerWaits;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Service;
@@ -124,8 +125,8 @@ final class OutageTracker {
      *
      * @param others its firing verdicts
      * @param earlyPage whether one of them has just begun to page, and belongs to the outage if clients are failing
-     * @param witnessed whether the cluster is unseen, and its dependents cannot reach it either. That proves no outage, but ends the wait
-     *     for one
+     * @param witnessed whether the cluster is unseen, and its dependents cannot reach it either. That proves no outage, but shortens the
+     *     wait to that of a proven one
      * @param expected whether a maintenance window expects an outage
      */
     void evaluate(
@@ -149,7 +150,8 @@ final class OutageTracker {
         }
         OutageSigns signs =
                 earlyPage && isFailing(state, now) ? OutageSigns.PAGING : OutageSigns.of(state, readiness, others, now);
-        if (witnessed && signs.present() && !wait.lasts(plan, others)) {
+        boolean lasting = interruption != null && interruption.hasLasted(LongerWaits.PROVEN_OUTAGE_PERIOD, now);
+        if (witnessed && lasting && signs.present() && !wait.lasts(plan, others)) {
             signs = new OutageSigns(true, signs.proven(), true);
         }
         if (signs.present()) {

@@ -12,6 +12,7 @@ import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +30,7 @@ class StackReplayTest {
 
     @Test
     void aStalledStorePagesForItsDependentsAndDoesNotBlameTheAgentsNetwork() {
-        List<JsonObject> lines = replay("etcd-stall");
+        List<JsonObject> lines = replay(STACKS.resolve("etcd-stall"));
 
         assertThat(ofKind(lines, "message"))
                 .extracting(line -> line.getString("watched"))
@@ -41,9 +42,32 @@ class StackReplayTest {
         assertThat(folded(lines)).containsExactlyInAnyOrder("billing into kv", "orders into kv");
     }
 
+    /** The store's own recording ends before its stall. The agent then misses it for 6 s, while orders still cannot use it. */
+    @Test
+    void aStoreThatIsBrieflyUnseenDoesNotPageForItsWitness(@TempDir Path directory) throws IOException {
+        Path orders = Files.createDirectory(directory.resolve("orders"));
+        new EditedRecording("../stacks/etcd-stall/orders").freeze(110, 110).write(orders);
+        Files.copy(STACKS.resolve("etcd-stall/orders/recording.json"), orders.resolve("recording.json"));
+        EditedRecording kv = new EditedRecording("../stacks/etcd-stall/kv").freeze(20, 110);
+        kv.configure(text -> text.replace(
+                        "thresholds: {}", "thresholds: {member-hung: off, partition: off, quorum-lost: off}"))
+                .edit(scrape -> {
+                    if (kv.secondOf(scrape) > 90 && kv.secondOf(scrape) < 96) {
+                        scrape.fieldNames().retainAll(List.of("at", "took", "member"));
+                        scrape.put("error", "timeout");
+                    }
+                })
+                .write(Files.createDirectory(directory.resolve("kv")));
+
+        assertThat(ofKind(replay(directory), "message"))
+                .filteredOn(line -> line.getString("reason").equals("page"))
+                .extracting(line -> line.getString("watched"))
+                .containsExactly("orders");
+    }
+
     @Test
     void aLostHostIsNamedFirstAndOnePageNamesEachPrimary() {
-        List<JsonObject> lines = replay("host-loss");
+        List<JsonObject> lines = replay(STACKS.resolve("host-loss"));
 
         List<JsonObject> messages = ofKind(lines, "message");
         assertThat(messages.get(0).getString("text"))
@@ -116,14 +140,8 @@ class StackReplayTest {
                 List.of(recorded.withParameters(new Parameters(parameters))), Profiles.load(), Replay.Sight.ALL);
     }
 
-    private static List<JsonObject> replay(String stack) {
-        var ended = CliHarness.ofProgram()
-                .run(
-                        "replay",
-                        "--messages",
-                        "--format",
-                        "json",
-                        STACKS.resolve(stack).toString());
+    private static List<JsonObject> replay(Path stack) {
+        var ended = CliHarness.ofProgram().run("replay", "--messages", "--format", "json", stack.toString());
         assertThat(ended.code()).isZero();
         return ended.outLines().stream().map(JsonObject::new).toList();
     }
