@@ -448,7 +448,7 @@ public final class IncidentLifecycle {
                 FACT_SELECTION,
                 () -> Stream.concat(
                                 new IncidentFacts(file, now).withEndings(observed, causes).stream(),
-                                new UnconfirmedEnd(file).find(conditions.published(), causes).stream())
+                                new UnconfirmedEnd(file, observed).find(conditions.published(), causes).stream())
                         .toList(),
                 () -> observed);
         Incident last = new Incident(

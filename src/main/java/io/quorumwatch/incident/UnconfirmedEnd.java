@@ -36,9 +36,11 @@ final class UnconfirmedEnd {
 
     private final CaseFile file;
     private final WatchPlan plan;
+    private final List<IncidentFact> facts;
 
-    UnconfirmedEnd(CaseFile file) {
+    UnconfirmedEnd(CaseFile file, List<IncidentFact> facts) {
         this.file = file;
+        this.facts = facts;
         plan = file.plan();
     }
 
@@ -89,7 +91,15 @@ final class UnconfirmedEnd {
     /** Whether this member, or with null any, is still committing. A rate or count has then not fallen for lack of attempts. */
     private boolean commits(@Nullable ObservedMember member) {
         return (member == null ? file.state().members() : List.of(member))
-                .stream().anyMatch(each -> each.up() && each.advanced());
+                .stream().anyMatch(each -> each.advanced() && !hasHandedOver(each));
+    }
+
+    /** A former leader keeps committing, but may no longer attempt what failed, such as the writes to Vault's audit device. */
+    private boolean hasHandedOver(ObservedMember member) {
+        return !file.leaders().contains(member.name())
+                && facts.stream()
+                        .anyMatch(fact -> fact.kind() == IncidentFact.Kind.LEADER_CHANGED
+                                && fact.members().contains(member.name()));
     }
 
     /**

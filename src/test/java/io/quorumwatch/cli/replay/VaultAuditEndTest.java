@@ -31,6 +31,26 @@ class VaultAuditEndTest {
         assertThat(run.healthAt(END)).isEqualTo(HealthStatus.READY);
     }
 
+    /** m0 steps down at second 12 of another recording, and keeps committing. A standby audits nothing. */
+    @Test
+    void aStepDownRepairsNoAuditDevice() throws IOException {
+        EditedRecording recording = new EditedRecording("vault/leader-transfer");
+        Replayed run = recording
+                .configure(text -> text.replace("thresholds: {}", "thresholds: {audit-device-failing: 2s}"))
+                .edit(scrape -> {
+                    if (scrape.getString("member").equals("m0")) {
+                        long failures = 1 + (long) Math.min(10, recording.secondOf(scrape));
+                        scrape.put(
+                                "body",
+                                scrape.getString("body").replaceAll("(?m)^vault_audit_sink_failure.*\\n", "")
+                                        + "vault_audit_sink_failure " + failures + "\n");
+                    }
+                })
+                .replay(directory);
+
+        assertThat(run.incidentAt(END).summary()).contains("this alert has ended, but no success was seen on m0");
+    }
+
     @Test
     void oneAuditedRequestIsARecovery() throws IOException {
         EditedRecording recording = new EditedRecording("vault/full-audit-volume").freeze(40, 160);
