@@ -8,6 +8,7 @@ import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.StoredPosition;
+import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.health.AgentIdentity;
@@ -21,6 +22,7 @@ import io.quorumwatch.incident.IncidentTracker;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.profile.concern.ConcernRules;
+import io.quorumwatch.restart.DcsHealth;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.channel.Approval;
 import io.quorumwatch.state.data.DataLedger;
@@ -157,8 +159,14 @@ final class ReplayedAgent {
     void accept(MemberReading reading, List<Approval> approvals) {
         Cluster cluster = cluster(reading.watched());
         moveTo(Instants.later(now, reading.answeredAt()));
+        WatchPlan plan = cluster.state.plan();
+        boolean storeDown = Stores.of(plan) != null
+                && DcsHealth.in(aggregation.health().report(now)).isStoreDown(plan);
         cluster.state = cluster.state.with(
-                reading, approvals, snapshot(reading.watched()).serviceFindings(), windows);
+                reading,
+                approvals,
+                snapshot(reading.watched()).serviceFindings().withStoreDown(storeDown),
+                windows);
         aggregation.accept(cluster.state, now);
         boolean unused = cluster.incidents.accept(cluster.state);
         evaluate(cluster, evaluator -> evaluator.accept(cluster.state, now, nanos()));

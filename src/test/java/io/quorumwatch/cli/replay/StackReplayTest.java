@@ -65,6 +65,21 @@ class StackReplayTest {
                 .containsExactly("orders");
     }
 
+    /** Vault's nodes look healthy throughout, and Consul loses its majority at second 10. */
+    @Test
+    void aVaultIsNotReadyWhileItsStoreIsDown(@TempDir Path directory) throws IOException {
+        writeStart("consul/kill-majority", 25, directory.resolve("store"));
+        writeStart("vault/on-consul", 8, directory.resolve("vault"));
+        Files.writeString(
+                directory.resolve("vault/recording.json"),
+                "{\"format_version\": 1, \"references\": {\"storage\": \"005-kill-majority\"}}");
+
+        assertThat(CliHarness.ofProgram()
+                        .run("replay", "--health", directory.toString())
+                        .outLines())
+                .anyMatch(line -> line.endsWith("vault health: not_ready {vault/service=store-down}"));
+    }
+
     @Test
     void aLostHostIsNamedFirstAndOnePageNamesEachPrimary() {
         List<JsonObject> lines = replay(STACKS.resolve("host-loss"));
@@ -129,6 +144,17 @@ class StackReplayTest {
                 .singleElement()
                 .satisfies(each -> assertThat(each.next()).contains(Procedures.REFUSAL + "db-2 now."))
                 .satisfies(each -> assertThat(each.firstStep().text()).contains("Read the Patroni log of db-1"));
+    }
+
+    /** Writes 25 s that begin at a common time, and repeat the scrapes of the given second. */
+    private static void writeStart(String name, int until, Path directory) throws IOException {
+        EditedRecording recording = new EditedRecording(name).freeze(until, 25);
+        recording
+                .edit(scrape -> {
+                    scrape.put("at", 1_800_000_000_000L + (long) (1000 * recording.secondOf(scrape)));
+                    scrape.fieldNames().removeAll(List.of("checks", "probe"));
+                })
+                .write(Files.createDirectory(directory));
     }
 
     private static Replay withStore(Path recording) {
