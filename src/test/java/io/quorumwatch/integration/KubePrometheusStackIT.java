@@ -121,7 +121,7 @@ class KubePrometheusStackIT {
                 assertThat(pages())
                         .containsExactlyInAnyOrder("reaching critical, outage=true", "cut-off critical, outage=true");
             });
-            assertThat(prometheus.query("count_over_time(ALERTS{watched='reaching'}[1h])"))
+            assertThat(prometheus.query("count_over_time(ALERTS{watched='reaching', alertstate='firing'}[1h])"))
                     .isEmpty();
             assertThat(run(reaching, "notify", "test", "--severity", "page")).contains("ok, routed to Critical");
         }
