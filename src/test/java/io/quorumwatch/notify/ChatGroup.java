@@ -28,6 +28,12 @@ final class ChatGroup {
                                     each.getString("recovery", "").matches("kv returned to service .*\\d (s|min).*"));
         }
 
+        /** Alertmanager holds a resolution until the group's next flush, and the agent cannot take it back. */
+        boolean onlyEndsAlertsSentBefore(Instant time) {
+            return firing.isEmpty()
+                    && resolved.stream().allMatch(each -> each.at().isBefore(time));
+        }
+
         @Override
         public String toString() {
             return "chat: firing " + firing + ", " + resolved.size() + " resolved"

@@ -159,8 +159,10 @@ final class OutageSimulation {
                     .containsOnly(0L);
         }
         if (etcd.downFor() > tolerance()) {
+            Instant downSince = now().minusSeconds(etcd.downFor());
             assertThat(chat.since(since))
                     .as("resolutions in Alertmanager's chat during an outage")
+                    .filteredOn(post -> !post.onlyEndsAlertsSentBefore(downSince))
                     .noneMatch(post -> post.firing().isEmpty() || post.reportsDowntime());
         }
         for (ModelEvaluation evaluation : evaluations()) {

@@ -43,7 +43,7 @@ class OutageSimulationTest {
     private static final int FLAP_SECONDS = 120;
 
     private static final List<Integer> REGRESSIONS =
-            List.of(33, 57, 63, 88, 107, 113, 214, 247, 732, 1177, 2082, 2141, 3543, 4447, 5557);
+            List.of(33, 57, 63, 88, 107, 113, 126, 214, 247, 343, 441, 732, 1177, 2082, 2141, 3543, 4447, 5557);
 
     private OutageSimulation simulation;
     private int outages;

@@ -95,6 +95,16 @@ public record AlertSuccession(List<Delivery> deliveries) {
         return Instants.later(incident.at(), endedAt.plus(recovering ? MAX_LINGER : LINGER));
     }
 
+    /** Whether an open alert doubts that the cluster serves. A repeated end then goes into its message, and must not announce a recovery. */
+    boolean doubtsService() {
+        return deliveries.stream()
+                .map(Delivery::alert)
+                .filter(each -> !each.resolved())
+                .flatMap(each -> Stream.ofNullable(each.content().impact()))
+                .map(Impact::service)
+                .anyMatch(each -> each == Impact.Service.NOT_SERVING || each == Impact.Service.UNKNOWN);
+    }
+
     /** Whether the alert ended because its cluster serves again. An alert that another replaces ends at the same time as its outage. */
     static boolean reportsRecovery(Alert alert) {
         Outage outage = alert.content().outage();

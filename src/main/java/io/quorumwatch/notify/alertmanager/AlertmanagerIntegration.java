@@ -38,22 +38,24 @@ public final class AlertmanagerIntegration implements Integration {
 
     @Override
     public String render(Alert alert, Occasion occasion, ClusterContext context, Instant now) {
-        return render(alert, context, now, Duration.ZERO);
+        return render(alert, context, now, Duration.ZERO, false);
     }
 
     /**
      * The offset may be a proxy's and not Alertmanager's, so the times must be right by either clock: a firing alert ends by the later one,
      * and a resolved alert by the earlier one. After a step back of the clock, an end at its recorded time would be in the future, and so
      * reopen the alert.
+     *
+     * @param serviceInDoubt see {@link AlertSuccession#doubtsService}
      */
-    public String render(Alert alert, ClusterContext context, Instant now, Duration clockOffset) {
+    String render(Alert alert, ClusterContext context, Instant now, Duration clockOffset, boolean serviceInDoubt) {
         Incident content = alert.content();
         Duration toEarlier = clockOffset.isNegative() ? clockOffset : Duration.ZERO;
         Instant endsAt = alert.resolved()
                 ? Instants.earlier(content.at(), now).plus(toEarlier).minus(END_MARGIN)
                 : expiry(now, clockOffset);
         Map<String, String> annotations = AlertText.annotations(alert, context);
-        if (AlertSuccession.reportsRecovery(alert) && content.resolution() != Resolution.REMOVED) {
+        if (!serviceInDoubt && AlertSuccession.reportsRecovery(alert) && content.resolution() != Resolution.REMOVED) {
             addRecovery(annotations, content);
         }
         if (!alert.resolved()) {
@@ -123,8 +125,8 @@ public final class AlertmanagerIntegration implements Integration {
     @Override
     public Future<TestReply> sendTest(
             Transport transport, Destination destination, Alert firing, ClusterContext context, AgentClock clock) {
-        Function<Duration, Future<Transport.Response>> post =
-                offset -> transport.post(destination, join(List.of(render(firing, context, clock.wall(), offset))));
+        Function<Duration, Future<Transport.Response>> post = offset ->
+                transport.post(destination, join(List.of(render(firing, context, clock.wall(), offset, false))));
         long began = clock.nanos();
         Future<Duration> sent = post.apply(Duration.ZERO).compose(response -> {
             ReceiverClock theirs = new ReceiverClock(clock);

@@ -221,7 +221,12 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
                     each,
                     Integration.Occasion.FIRST,
                     reason(each),
-                    context -> integration.render(each.alert(), context, now, clockOffset));
+                    context -> integration.render(
+                            each.alert(),
+                            context,
+                            now,
+                            clockOffset,
+                            succession(each).doubtsService()));
             if (body != null) {
                 alerts.put(each, each.alert());
                 bodies.add(body);
