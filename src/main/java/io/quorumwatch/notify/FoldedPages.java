@@ -7,28 +7,21 @@ import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.notify.HeldMessage.Effect;
 import io.quorumwatch.notify.Integration.Occasion;
-import io.quorumwatch.state.host.LostHost;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the {@link FoldRule} to one receiver's messages for on-call: to a pager's pages, and to all that chat and mail would get. A
  * message is folded only while the receiver has {@linkplain AcceptedCauses accepted} that of its cause, so none waits for another, apart
- * from the {@linkplain #awaitsConfirmation confirmation} of a page on fencing. The decision is derived again every second and after each
+ * from the {@linkplain HostFold#awaitsConfirmation confirmation} of a page on fencing. The decision is derived again every second and after each
  * delivery, and is not shared.
  */
 final class FoldedPages {
-
-    /** A slower receiver gets both pages. */
-    private static final Duration CONFIRMED_WITHIN = Duration.ofSeconds(1);
 
     /**
      * What becomes of an alert.
@@ -73,19 +66,13 @@ final class FoldedPages {
         /** Whether the decision to fold has changed or withheld a message. */
         boolean folded;
 
-        /** When its host was last lost, and when another alert last stood for it. */
-        long hostLostNanos;
+        final HostFold hostFold;
 
-        long namedNanos;
-
-        /** When it began to wait for the confirmation of another page. */
-        @Nullable
-        Long waitingSinceNanos;
-
-        Candidate(AlertRules rules, WatchPlan plan, Runnable reconcile) {
+        Candidate(AlertRules rules, WatchPlan plan, Runnable reconcile, HostFold hostFold) {
             this.rules = rules;
             this.plan = plan;
             this.reconcile = reconcile;
+            this.hostFold = hostFold;
         }
     }
 
@@ -113,8 +100,7 @@ final class FoldedPages {
             return;
         }
         if (candidate == null) {
-            candidate = new Candidate(rules, plan, reconcile);
-            candidate.hostLostNanos = shared.nanos();
+            candidate = new Candidate(rules, plan, reconcile, new HostFold(shared, accepted));
         }
         candidate.rules = rules;
         candidate.plan = plan;
@@ -262,10 +248,7 @@ final class FoldedPages {
     private Decision evaluate(Candidate candidate) {
         String cause = candidate.folded ? candidate.cause : storedCause(candidate);
         String store = Stores.of(candidate.plan);
-        boolean onLostHost = shared.causes().lostHostOf(candidate.plan.watched()) != null;
-        if (onLostHost) {
-            candidate.hostLostNanos = shared.nanos();
-        }
+        boolean onLostHost = candidate.hostFold.observeHost(candidate.plan.watched());
         if (store == null && !onLostHost && cause == null && candidate.cause == null) {
             return Decision.SEND;
         }
@@ -287,11 +270,18 @@ final class FoldedPages {
         if (store != null && byStore && storeStandsFor(rule, store, underStore)) {
             return Decision.foldInto(store);
         }
-        String host = byHost ? hostStandingFor(candidate, rule, underHost ? cause : null) : null;
+        String host = byHost
+                ? candidate.hostFold.hostStandingFor(
+                        rule, onCallAlert(candidate), underHost ? cause : null, candidate.folded)
+                : null;
         if (host != null) {
             return Decision.foldInto(host);
         }
-        if (byHost && cause == null && awaitsConfirmation(candidate, rule)) {
+        if (byHost
+                && cause == null
+                && rule.needsFence()
+                && !wakes(candidate.rules.context().alias())
+                && candidate.hostFold.awaitsConfirmation(rule)) {
             return new Decision(Action.UNDECIDED, "");
         }
         String left = cause == null ? candidate.cause : cause;
@@ -312,49 +302,6 @@ final class FoldedPages {
                 && plan != null
                 && rule.foldsInto(outage, plan, shared.clock().wall())
                 && (folded || accepted.hasPageOf(store, outage));
-    }
-
-    /**
-     * Returns the lost host whose message stands for this one, or null. As after a store, a cluster has two minutes to return after its host.
-     * Members return one after the other, so one that responds again also gets a moment after the end of that message's alert.
-     */
-    private @Nullable String hostStandingFor(Candidate candidate, FoldRule rule, @Nullable String foldedInto) {
-        long nanos = shared.nanos();
-        Statement kind = rule.needsFence() ? Statement.FENCES : Statement.LOST_HOST;
-        Delivery own = onCallAlert(candidate);
-        // An alert that has reported the host yields only to a page, so that no two stand for each other.
-        boolean leads = own != null && own.opened && HostNote.reportedBy(own.alert) != null;
-        HostNote lost = shared.causes().lostHostOf(candidate.plan.watched());
-        if (nanos - candidate.hostLostNanos >= Stores.RETURN_WITHIN.toNanos()
-                || (lost != null && rule.hasLaterSymptom(lost))) {
-            return null;
-        }
-        Optional<String> host = accepted.naming(candidate.plan.watched(), kind, foldedInto != null)
-                .filter(each -> !leads || accepted.hasPage(each.delivery()))
-                .filter(each -> rule.foldsInto(each.note(), each.delivery().alert))
-                .map(each -> each.note().host())
-                .findFirst();
-        if (host.isPresent()) {
-            candidate.namedNanos = nanos;
-            return host.get();
-        }
-        boolean returning =
-                candidate.folded && rule.allRespond() && nanos - candidate.namedNanos < LostHost.TOGETHER.toNanos();
-        return returning ? foldedInto : null;
-    }
-
-    /** The primaries of a lost host are replaced at about the same time, so the second page would overtake the confirmation of the first. */
-    private boolean awaitsConfirmation(Candidate candidate, FoldRule rule) {
-        boolean confirming = rule.needsFence()
-                && !wakes(candidate.rules.context().alias())
-                && accepted.beingConfirmed(candidate.plan.watched())
-                        .anyMatch(each -> rule.foldsInto(each.note(), each.delivery().alert));
-        if (!confirming) {
-            return false;
-        }
-        long since = Objects.requireNonNullElse(candidate.waitingSinceNanos, shared.nanos());
-        candidate.waitingSinceNanos = since;
-        return shared.nanos() - since < CONFIRMED_WITHIN.toNanos();
     }
 
     /** A pager folds only pages. People also get warnings, apart from those that they have had since before the cause. */
