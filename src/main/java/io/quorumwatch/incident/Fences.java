@@ -37,7 +37,7 @@ record Fences(CaseFile file, Instant now) {
                         ofRivals(previous),
                         ofEmptyMembers(previous),
                         earlier.stream().flatMap(this::ofRejectedSide),
-                        ofDroppedVoters())
+                        ofDroppedVoters(previous))
                 .flatMap(each -> each)
                 .filter(fence -> fence.members().stream().noneMatch(member -> hasEnded(fence, member)))
                 .forEach(fence -> fences.putIfAbsent(fence.members(), fence));
@@ -119,10 +119,16 @@ record Fences(CaseFile file, Instant now) {
                 : Stream.empty();
     }
 
-    private Stream<IncidentFact> ofDroppedVoters() {
+    /** A member that restarts as a new cluster drops the others, whether or not the agent can read the member list. */
+    private Stream<IncidentFact> ofDroppedVoters(Incident previous) {
+        List<String> reset = Situation.of(previous).stream()
+                .filter(each -> each.proven() && file.runbook().has(each.cause(), Behaviour.NEW_CLUSTER))
+                .flatMap(each -> each.subjects().stream())
+                .toList();
         return file.members().stream()
+                .filter(member -> file.state().droppedVoters().contains(member.name())
+                        || (!reset.isEmpty() && !reset.contains(member.name()) && !member.answers()))
                 .map(MemberCase::name)
-                .filter(file.state().droppedVoters()::contains)
                 .map(name -> new IncidentFact(
                         IncidentFact.Kind.FENCED, List.of(name), List.of(), null, DroppedVoters.CAUSE));
     }
