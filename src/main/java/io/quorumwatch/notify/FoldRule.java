@@ -261,6 +261,10 @@ record FoldRule(
     /** A symptom that appears during the cluster's outage is as old as that. */
     private Instant startOf(IncidentCondition page) {
         Outage own = incident.outage();
+        if (own != null && own.open() && page.flapping()) {
+            // A condition that returns keeps the time of its first occurrence.
+            return own.startedAt();
+        }
         return own != null && isOfOutage(page) ? Instants.earlier(own.startedAt(), page.since()) : page.since();
     }
 

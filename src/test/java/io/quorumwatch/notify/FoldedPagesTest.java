@@ -335,6 +335,24 @@ class FoldedPagesTest {
     }
 
     @Test
+    void aSymptomThatReturnsWithTheStoresNextOutageIsFoldedAgain() {
+        IncidentCondition standing = warning("certificate-expiring", now());
+        IncidentCondition returned = new IncidentCondition(
+                "dcs-unreachable", null, Severity.PAGE, now().plusSeconds(120), true, null, true, false);
+        foldAndRecoverBeside(standing);
+
+        down("kv", Outage.starting(now(), true));
+        run(20);
+        publish("db", Outage.starting(now(), true), Service.NOT_SERVING, List.of(), standing, returned);
+        run(60);
+        assertWoken("kv", "kv");
+
+        recover("kv");
+        run(140);
+        assertWoken("kv", "kv", "db");
+    }
+
+    @Test
     void aPageLongAfterAFoldDoesNotReferToIt() {
         IncidentCondition standing = warning("certificate-expiring", now());
         foldAndRecoverBeside(standing);
