@@ -104,6 +104,11 @@ public record HostNote(Statement kind, String host, Instant since, Map<String, L
                 + ". Any cluster that is still affected gets an alert of its own.";
     }
 
+    /** What precedes the step of a warning, whose commands need the host. */
+    String firstStep() {
+        return "First check the power and the network of " + host + ".";
+    }
+
     /** What a note on fencing adds to the step of this cluster. */
     String step(String cluster) {
         return members.keySet().stream()

@@ -53,8 +53,12 @@ public record OtherClusters(
         }
         boolean atRisk = alert.content().conditions().stream()
                 .anyMatch(each -> FoldRule.isFormerLeader(each) && !each.recovering());
-        String step =
-                primaries == null || !atRisk ? message.step() : message.step() + " " + primaries.step(alert.cluster());
+        String step = message.step();
+        if (primaries != null && atRisk) {
+            step += " " + primaries.step(alert.cluster());
+        } else if (host != null && !alert.severity().pages() && !step.isEmpty()) {
+            step = host.firstStep() + " " + step;
+        }
         return new Message(message.title(), facts, step, message.details());
     }
 

@@ -38,7 +38,9 @@ class LostHostFoldsTest {
         run(600);
         assertThat(world.slack.news()).containsExactly("a warning");
         assertThat(world.slack.last().json().encode())
-                .contains("The host m2 has fallen silent, with members of a, b and c.");
+                .contains(
+                        "The host m2 has fallen silent, with members of a, b and c.",
+                        "First check the power and the network of m2.");
 
         CLUSTERS.forEach(world::recover);
         run(60);
