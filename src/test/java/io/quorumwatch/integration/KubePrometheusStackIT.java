@@ -121,7 +121,9 @@ class KubePrometheusStackIT {
                 assertThat(pages())
                         .containsExactlyInAnyOrder("reaching critical, outage=true", "cut-off critical, outage=true");
             });
-            assertThat(prometheus.query("count_over_time(ALERTS{watched='reaching', alertstate='firing'}[1h])"))
+            // A scrape before the agent's first evaluation makes the rule for unknown health pending.
+            assertThat(prometheus.query(
+                            "count_over_time(ALERTS{watched='reaching', alertname!='QuorumwatchClusterUnjudged'}[1h])"))
                     .isEmpty();
             assertThat(run(reaching, "notify", "test", "--severity", "page")).contains("ok, routed to Critical");
         }
