@@ -2,6 +2,7 @@ package io.quorumwatch.incident;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentFact;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.runbook.Behaviour;
@@ -121,16 +122,26 @@ record Fences(CaseFile file, Instant now) {
 
     /** A member that restarts as a new cluster drops the others, whether or not the agent can read the member list. */
     private Stream<IncidentFact> ofDroppedVoters(Incident previous) {
-        List<String> reset = Situation.of(previous).stream()
+        List<MemberCase> survivors = Situation.of(previous).stream()
                 .filter(each -> each.proven() && file.runbook().has(each.cause(), Behaviour.NEW_CLUSTER))
                 .flatMap(each -> each.subjects().stream())
+                .flatMap(name -> Stream.ofNullable(file.member(name)))
                 .toList();
         return file.members().stream()
                 .filter(member -> file.state().droppedVoters().contains(member.name())
-                        || (!reset.isEmpty() && !reset.contains(member.name()) && !member.answers()))
+                        || survivors.stream().anyMatch(survivor -> replaces(survivor, member)))
                 .map(MemberCase::name)
                 .map(name -> new IncidentFact(
                         IncidentFact.Kind.FENCED, List.of(name), List.of(), null, DroppedVoters.CAUSE));
+    }
+
+    /** A survivor with less than half of the other's revision may have started empty, and the other then has the data. */
+    private static boolean replaces(MemberCase survivor, MemberCase other) {
+        return survivor.answers() && !other.answers() && lastRevision(survivor) >= lastRevision(other) / 2;
+    }
+
+    private static double lastRevision(MemberCase member) {
+        return member.history().observed().signals().get(Signal.REVISION);
     }
 
     /** Fences those of the members that have stopped. One that sends an unusable response of its own has not. */
