@@ -27,6 +27,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.WorkerExecutor;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
@@ -60,6 +61,10 @@ class MetricsPageVertxTest {
 
     private final PrometheusMeterRegistry registry = VertxMetrics.newRegistry();
     private final Vertx vertx = MeasuredVertx.create(new VertxOptions().setWorkerPoolSize(1), registry);
+
+    /** The pool that builds the pages. Creating it first gives it one thread. */
+    private final WorkerExecutor responses = vertx.createSharedWorkerExecutor("quorumwatch-response", 1);
+
     private final ClusterSnapshots snapshots = new ClusterSnapshots();
     private final MetricsBinder binder = new MetricsBinder(
             new MetricsLedger("0.1.0", "watcher-1", MetricsFeed.START, snapshots),
@@ -265,7 +270,7 @@ class MetricsPageVertxTest {
         Promise<List<Future<MetricSnapshots>>> asked = Promise.promise();
         // A worker completes each page. The only one that there is waits until all have asked.
         CountDownLatch allHaveAsked = new CountDownLatch(1);
-        Future<Boolean> held = vertx.executeBlocking(() -> allHaveAsked.await(Waiting.SECONDS, TimeUnit.SECONDS));
+        Future<Boolean> held = responses.executeBlocking(() -> allHaveAsked.await(Waiting.SECONDS, TimeUnit.SECONDS));
         binder.feed(ledger -> {
             asked.complete(Stream.generate(() -> binder.snapshot(MetricsLevel.FULL))
                     .limit(10)
