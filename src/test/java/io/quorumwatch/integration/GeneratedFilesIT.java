@@ -129,8 +129,11 @@ class GeneratedFilesIT {
                                     "Silenced by maintenance",
                                     "Guard decisions in the last hour",
                                     "Write check duration, 95th percentile"));
-            assertThat(prometheus.query("quorumwatch_cluster_info{watched='kv', profile='etcd'}"))
-                    .hasSize(1);
+            Eventually.passes(
+                    "the cluster has its profile",
+                    Waiting.LIMIT,
+                    () -> assertThat(prometheus.query("quorumwatch_cluster_info{watched='kv', profile='etcd'}"))
+                            .hasSize(1));
 
             JsonNode allProfiles = new ObjectMapper()
                     .readTree(generate("dashboards", "all.json").toFile());

@@ -50,14 +50,13 @@ class HarnessIT {
 
             etcd.kill(etcd.indexOf(first));
 
-            Eventually.passes(
-                    "prometheus sees the kill",
-                    Waiting.LIMIT,
-                    () -> assertThat(prometheus.query("up == 0")).hasSize(1));
-            assertThat(prometheus.targets())
-                    .filteredOn(target -> target.health().equals("down"))
-                    .singleElement()
-                    .satisfies(target -> assertThat(target.lastError()).contains("refused"));
+            Eventually.passes("prometheus sees the kill", Waiting.LIMIT, () -> {
+                assertThat(prometheus.query("up == 0")).hasSize(1);
+                assertThat(prometheus.targets())
+                        .filteredOn(target -> target.health().equals("down"))
+                        .singleElement()
+                        .satisfies(target -> assertThat(target.lastError()).contains("refused"));
+            });
             String second = etcd.awaitLeader(Waiting.LIMIT);
             assertThat(second).isNotEqualTo(first);
 

@@ -26,6 +26,7 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -97,7 +98,7 @@ class KubePrometheusStackIT {
                 PrometheusServer prometheus = PrometheusServer.start(
                         Map.of(
                                 "one",
-                                reaching.address().resolve("/metrics"),
+                                metricsOnceDelivering(reaching),
                                 "two",
                                 cutOff.address().resolve("/metrics")),
                         files.write(
@@ -121,12 +122,23 @@ class KubePrometheusStackIT {
                 assertThat(pages())
                         .containsExactlyInAnyOrder("reaching critical, outage=true", "cut-off critical, outage=true");
             });
-            // A scrape before the agent's first evaluation makes the rule for unknown health pending.
-            assertThat(prometheus.query(
-                            "count_over_time(ALERTS{watched='reaching', alertname!='QuorumwatchClusterUnjudged'}[1h])"))
+            // One early or failed scrape makes a rule about the agent pending. Those rules have no condition.
+            assertThat(prometheus.query("count_over_time(ALERTS{watched='reaching', condition!=''}[1h])"))
+                    .isEmpty();
+            assertThat(prometheus.query("count_over_time(ALERTS{watched='reaching', alertstate='firing'}[1h])"))
                     .isEmpty();
             assertThat(run(reaching, "notify", "test", "--severity", "page")).contains("ok, routed to Critical");
         }
+    }
+
+    /** Until the agent has connected to Alertmanager, the rules rightly alert on any condition. */
+    private static URI metricsOnceDelivering(RunningAgent agent) {
+        agent.eventually(
+                "the agent reaches Alertmanager",
+                view -> assertThat(view.metrics().series("quorumwatch_alertmanager_delivering", Map.of()))
+                        .isNotEmpty()
+                        .allMatch(series -> series.value() == 1));
+        return agent.address().resolve("/metrics");
     }
 
     private static String run(RunningAgent agent, String... command) {

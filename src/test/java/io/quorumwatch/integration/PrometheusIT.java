@@ -50,26 +50,29 @@ class PrometheusIT {
                 });
             });
 
-            assertThat(prometheus
-                            .query("count by (job) ({__name__=~\"quorumwatch_.*\"})")
-                            .values())
-                    .as("series in each format")
-                    .hasSize(5)
-                    .allSatisfy(series -> assertThat(series).isGreaterThan(20));
+            // A scrape that times out hides the series of its job until the next one.
+            Eventually.passes("each format has the expected series", Waiting.LIMIT, () -> {
+                assertThat(prometheus
+                                .query("count by (job) ({__name__=~\"quorumwatch_.*\"})")
+                                .values())
+                        .as("series in each format")
+                        .hasSize(5)
+                        .allSatisfy(series -> assertThat(series).isGreaterThan(20));
 
-            assertThat(prometheus
-                            .query("count by (job) ({watched='kv', job=~'basic.*'})")
-                            .values())
-                    .hasSize(2)
-                    .allSatisfy(series -> assertThat(series).isBetween(70.0, 105.0));
-            assertThat(prometheus.query("count by (job) (quorumwatch_condition_firing{watched='kv'} == 0) > 20"))
-                    .hasSize(5);
-            assertThat(prometheus
-                            .query(
-                                    "quorumwatch_leaders * on (instance, watched) group_left (team) quorumwatch_cluster_labels_info")
-                            .keySet())
-                    .hasSize(5)
-                    .allMatch(labels -> labels.path("team").asText().equals("storage"));
+                assertThat(prometheus
+                                .query("count by (job) ({watched='kv', job=~'basic.*'})")
+                                .values())
+                        .hasSize(2)
+                        .allSatisfy(series -> assertThat(series).isBetween(70.0, 105.0));
+                assertThat(prometheus.query("count by (job) (quorumwatch_condition_firing{watched='kv'} == 0) > 20"))
+                        .hasSize(5);
+                assertThat(prometheus
+                                .query(
+                                        "quorumwatch_leaders * on (instance, watched) group_left (team) quorumwatch_cluster_labels_info")
+                                .keySet())
+                        .hasSize(5)
+                        .allMatch(labels -> labels.path("team").asText().equals("storage"));
+            });
 
             etcd.kill(etcd.follower());
             agent.eventually(

@@ -41,7 +41,7 @@ class RollIT {
     }
 
     private String configuration(EtcdCluster etcd) {
-        StringBuilder text = new StringBuilder("http: {write-token-file: '" + token + "'}\n");
+        StringBuilder text = new StringBuilder("http: {listen: '127.0.0.1:0', write-token-file: '" + token + "'}\n");
         text.append("clusters:\n  - name: kv\n    profile: etcd\n    members:\n");
         for (EtcdCluster.Member member : etcd.members()) {
             text.append("      - {name: %1$s, host: %1$s.test, metrics: '%2$s'}\n"

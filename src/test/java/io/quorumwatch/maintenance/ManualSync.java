@@ -20,6 +20,12 @@ public final class ManualSync {
                 manager.reservations().context(), () -> manager.reservations().sync());
     }
 
+    /** Stops the timer of that work, which follows the real clock. */
+    public static Future<?> stopTimer(MaintenanceManager manager) {
+        return OnContext.run(
+                manager.reservations().context(), () -> manager.stop().mapEmpty());
+    }
+
     public static List<Approval> approvals(Reservations reservations) {
         return reservations.approvals();
     }

@@ -45,7 +45,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class HostFleet implements AutoCloseable {
 
-    final InMemoryFleet network = new InMemoryFleet();
+    final InMemoryFleet network = new InMemoryFleet(Waiting.LIMIT);
     final Map<String, MaintenanceManager> managers = new ConcurrentHashMap<>();
 
     private final Path directory;
@@ -209,10 +209,10 @@ final class HostFleet implements AutoCloseable {
                         : null,
                 schedule -> Future.succeededFuture(),
                 clock.steady());
-        Site site = Site.inFleet(
-                new FleetSources(transport, () -> view(agent), Map::of), (cluster, member) -> null, manager);
+        Site site = Site.inVirtualTime(new FleetSources(transport, () -> view(agent), Map::of), manager);
         site.clock.forward(Duration.between(Site.START, clock.wall()));
         await(site.vertx.deployVerticle(manager));
+        await(ManualSync.stopTimer(manager));
         String yaml =
                 "http: {write-token-file: write, reserve-token-file: reserve}\nclusters: [{name: x, profile: etcd, members: ['http://x:2379']}]";
         await(manager.configure(ConfigLoader.parse(yaml, directory.resolve("agent.yaml"), TestClusters.VOCABULARY)));

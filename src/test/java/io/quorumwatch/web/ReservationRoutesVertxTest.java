@@ -20,6 +20,7 @@ import io.quorumwatch.health.Reading;
 import io.quorumwatch.health.SetClock;
 import io.quorumwatch.internal.disk.StateDirectories;
 import io.quorumwatch.maintenance.MaintenanceManager;
+import io.quorumwatch.maintenance.ManualSync;
 import io.quorumwatch.maintenance.Reservations;
 import io.quorumwatch.restart.Reservation;
 import io.quorumwatch.state.ClusterState;
@@ -61,7 +62,7 @@ class ReservationRoutesVertxTest {
 
     private static final List<String> AGENTS = List.of("a", "b", "c");
 
-    private final InMemoryFleet network = new InMemoryFleet();
+    private final InMemoryFleet network = new InMemoryFleet(Waiting.LIMIT);
     private final ClusterLedger ledger = new ClusterLedger(Committee.of(3), Site.START);
     private final SetClock clock = new SetClock(Site.START);
     private final Map<String, Site> sites = new ConcurrentHashMap<>();
@@ -366,6 +367,10 @@ class ReservationRoutesVertxTest {
 
     @Test
     void anAgentWithOtherServersNeitherSilencesNorEndsAReservationButRefuses() throws Exception {
+        // The periodic work of the other agents would end the reservation for the whole fleet.
+        for (MaintenanceManager manager : managers.values()) {
+            await(ManualSync.stopTimer(manager));
+        }
         MaintenanceManager otherSite = managers.get("b");
         otherSite.useDisputes("acme"::equals);
         await(otherSite.configure(ConfigLoader.parse(
@@ -471,10 +476,8 @@ class ReservationRoutesVertxTest {
                 cluster -> snapshot.state(),
                 schedule -> Future.succeededFuture(),
                 clock.steady());
-        Site site = Site.inFleet(
-                new FleetSources(transport, () -> view(agent), () -> Map.of("acme", Committee.of(3))),
-                (cluster, member) -> null,
-                manager);
+        Site site = Site.inVirtualTime(
+                new FleetSources(transport, () -> view(agent), () -> Map.of("acme", Committee.of(3))), manager);
         await(site.vertx.deployVerticle(manager));
         managers.put(agent, manager);
         configure(agent, names.getOrDefault(agent, "acme"), 0);

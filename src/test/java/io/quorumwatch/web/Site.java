@@ -19,6 +19,7 @@ import io.quorumwatch.health.Saying;
 import io.quorumwatch.health.SetClock;
 import io.quorumwatch.history.History;
 import io.quorumwatch.incident.IncidentBoard;
+import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.maintenance.MaintenanceManager;
 import io.quorumwatch.source.logs.LogIntake;
@@ -45,6 +46,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A face that listens on a free port, what it shows, and a client that asks it. */
@@ -65,6 +67,7 @@ final class Site implements AutoCloseable {
     final IncidentBoard incidents = new IncidentBoard();
     final HealthLedger ledger = new HealthLedger(new AgentIdentity("watcher-1", "1.2.3", START), START);
     final WebFace face;
+    private final AgentClock agentClock;
     private final WebSources sources;
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -75,7 +78,9 @@ final class Site implements AutoCloseable {
             LogIntake logs,
             List<RouteSet> more,
             @Nullable FleetSources fleet,
-            MaintenanceManager maintenance) {
+            MaintenanceManager maintenance,
+            Function<SetClock, AgentClock> time) {
+        agentClock = time.apply(clock);
         sources = new WebSources(
                 health,
                 clusters,
@@ -87,7 +92,7 @@ final class Site implements AutoCloseable {
                 nothing().history(),
                 maintenance,
                 fleet);
-        face = new WebFace(new WebSettings("127.0.0.1", 0, web, limits), sources, () -> null, clock);
+        face = new WebFace(new WebSettings("127.0.0.1", 0, web, limits), sources, () -> null, agentClock);
     }
 
     /** Sources of which nothing is known yet. */
@@ -115,18 +120,25 @@ final class Site implements AutoCloseable {
     }
 
     static Site open(WebConfig web, WebLimits limits, LogIntake logs, RouteSet... more) throws Exception {
-        return deploy(new Site(web, limits, logs, List.of(more), null, nothing().maintenance()));
+        return deploy(new Site(web, limits, logs, List.of(more), null, nothing().maintenance(), clock -> clock));
     }
 
     static Site inFleet(FleetSources fleet, LogIntake logs) throws Exception {
-        return inFleet(fleet, logs, nothing().maintenance());
+        return inFleet(fleet, logs, nothing().maintenance(), clock -> clock);
     }
 
-    static Site inFleet(FleetSources fleet, LogIntake logs, MaintenanceManager maintenance) throws Exception {
+    /** Its deadlines for other agents run out only when the test moves the clock. */
+    static Site inVirtualTime(FleetSources fleet, MaintenanceManager maintenance) throws Exception {
+        return inFleet(fleet, (cluster, member) -> null, maintenance, SetClock::steady);
+    }
+
+    private static Site inFleet(
+            FleetSources fleet, LogIntake logs, MaintenanceManager maintenance, Function<SetClock, AgentClock> time)
+            throws Exception {
         FleetLogIntake intake = new FleetLogIntake(fleet, logs, new SystemClock());
-        Site site = deploy(new Site(WebConfig.OPEN, WebLimits.DEFAULT, intake, List.of(), fleet, maintenance));
+        Site site = deploy(new Site(WebConfig.OPEN, WebLimits.DEFAULT, intake, List.of(), fleet, maintenance, time));
         await(site.vertx.deployVerticle(intake));
-        await(site.vertx.deployVerticle(new OwnerService(site.sources, fleet.transport(), site.clock)));
+        await(site.vertx.deployVerticle(new OwnerService(site.sources, fleet.transport(), site.agentClock)));
         return site;
     }
 

@@ -21,7 +21,17 @@ public final class InMemoryFleet {
     private final Set<String> frozen = ConcurrentHashMap.newKeySet();
     private final Set<String> stuck = ConcurrentHashMap.newKeySet();
     private final Set<String> connecting = ConcurrentHashMap.newKeySet();
+    private final Duration minTimeout;
     private volatile Set<String> separated = Set.of();
+
+    public InMemoryFleet() {
+        this(Duration.ZERO);
+    }
+
+    /** Gives every request at least this long, so that a slow disk or a pause of the test's JVM does not look like a failed agent. */
+    public InMemoryFleet(Duration minTimeout) {
+        this.minTimeout = minTimeout;
+    }
 
     /** Adds an agent, replacing one of the same name. */
     public FleetTransport join(String agent) {
@@ -124,7 +134,7 @@ public final class InMemoryFleet {
             Future<Buffer> response = (isFrozenTowards(agent)
                             ? Promise.<Buffer>promise().future()
                             : target.dispatch(self(), topic, body.copy()))
-                    .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+                    .timeout(Math.max(timeout.toMillis(), minTimeout.toMillis()), TimeUnit.MILLISECONDS);
             Context caller = Vertx.currentContext();
             return caller == null ? response : Future.fromCompletionStage(response.toCompletionStage(), caller);
         }
