@@ -104,6 +104,8 @@ class FleetClientsIT {
 
     private static void assertTheWebUiShows(RunningAgent entry) throws IOException {
         try (Browser browser = Browser.start()) {
+            // A forwarded request times out on a busy machine, and the next refresh repeats it.
+            browser.expectError("status of 503");
             browser.open(entry.address().resolve("/#/clusters/kv"));
             browser.awaitText("main", "Tolerates 1 failure", "Database size");
             browser.open(entry.address().resolve("/#/fleet"));

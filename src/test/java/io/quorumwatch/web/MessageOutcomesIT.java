@@ -48,7 +48,7 @@ class MessageOutcomesIT {
             browser.awaitText(".timeline", "Incident resolved", "Firing (warning), not sent by this agent");
 
             browser.click("nav [href='#/incidents']");
-            browser.awaitText("main", "kv has recovered");
+            browser.awaitText(".incidents", "kv has recovered");
             assertThat(browser.texts("main").get(0)).doesNotContain("Page failed");
 
             etcd.kill(0);

@@ -86,9 +86,12 @@ class WebUiDecisionsIT {
             browser.awaitText(".headline.paging h1", "kv is down");
             browser.awaitText(".headline .explains", "This outage explains the incidents of db");
             browser.awaitText(".clusters li:not(.paging)", "alpha is down", "Silenced", "Maintenance");
-            assertThat(browser.texts(".clusters b")).containsExactly("kv", "db", "alpha");
-            assertThat(browser.texts(".clusters li:not(:nth-child(2)) .state")).containsExactly("✕ Down", "✕ Down");
-            assertThat(browser.texts(".clusters .paging").get(0))
+            browser.awaitTexts(".clusters b", names -> assertThat(names).containsExactly("kv", "db", "alpha"));
+            browser.awaitTexts(
+                    ".clusters li:not(:nth-child(2)) .state",
+                    states -> assertThat(states).containsExactly("✕ Down", "✕ Down"));
+            assertThat(browser.texts(".clusters .paging:has(.identity a[href$=kv])")
+                            .get(0))
                     .contains("Page")
                     .doesNotContain("Maintenance");
             browser.awaitText(".overall", "2 down");

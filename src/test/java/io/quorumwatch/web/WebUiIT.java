@@ -7,11 +7,13 @@ import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.browser.Browser;
 import io.quorumwatch.testing.process.AgentProcess;
 import io.quorumwatch.testing.process.EtcdCluster;
+import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.HttpProbe;
 import io.quorumwatch.testing.process.RunningAgent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +71,7 @@ class WebUiIT {
                 browser.type("#token", TOKEN);
                 browser.click("dialog [type=submit]");
                 browser.awaitText("main", "Acknowledged", "<i>new disk</i>");
+                browser.awaitCount("dialog", 0);
                 browser.click("[name=unacknowledge]");
                 browser.type("#token", TOKEN);
                 browser.click("dialog [type=submit]");
@@ -103,9 +106,15 @@ class WebUiIT {
     private static void killsDuringAnApproval(Browser browser, EtcdCluster etcd, int victim) {
         browser.awaitCount(".members .advice .good", 3);
         etcd.kill(victim);
-        browser.awaitCount(".members [data-label=State] .bad", 1);
-        assertThat(browser.texts(".members tr:not(:has([data-label=State] .bad)) .advice .if-current > .badge"))
-                .containsExactly("✕ No", "✕ No");
+        String others =
+                ".members:has([data-label=State] .bad) tr:not(:has([data-label=State] .bad)) .if-current > .badge";
+        List<String> first = Eventually.found("a view with a stopped member", Waiting.LIMIT, () -> {
+            List<String> answers = browser.texts(others);
+            return answers.isEmpty() ? null : answers;
+        });
+        // On a busy machine, the scrape of a running member can fail as well.
+        assertThat(first).containsOnly("✕ No");
+        browser.awaitTexts(others, answers -> assertThat(answers).containsExactly("✕ No", "✕ No"));
         browser.awaitText(".members tr:has([data-label=State] .bad) .advice", "Yes");
     }
 
@@ -113,7 +122,7 @@ class WebUiIT {
             throws IOException {
         browser.expectError("401");
         browser.click("[name=start-maintenance]");
-        browser.type("#scope", member);
+        browser.select("#scope", member);
         browser.type("#reason", "new disk");
         browser.type("#token", TOKEN.substring(0, 3));
         browser.click("dialog [type=submit]");
@@ -137,6 +146,7 @@ class WebUiIT {
         browser.type("#token", TOKEN);
         browser.click("dialog [type=submit]");
         browser.awaitText("main", "No window is active or scheduled.");
+        browser.awaitCount("dialog", 0);
         agent.consistently(
                 "there is no window",
                 view -> assertThat(view.get("/api/v1/maintenance").json().path("windows"))
@@ -209,6 +219,7 @@ class WebUiIT {
         browser.awaitText(".headline.good h1", "acme.mainnet is serving");
         browser.awaitCount(".answers .good", 3);
         browser.awaitCount(".demo .active", 0);
-        assertThat(browser.texts("main").get(0)).doesNotContain("left the agent's configuration");
+        // A response from the middle of the reset can arrive after its end, and is then cached.
+        browser.awaitTexts("main", main -> assertThat(main.get(0)).doesNotContain("left the agent's configuration"));
     }
 }

@@ -32,11 +32,12 @@ class WebUiOutagesIT {
                 Browser browser = Browser.start();
                 RunningAgent agent = RunningAgent.run(configuration(etcd, journal))) {
             browser.open(agent.address());
-            browser.awaitText(".headline.good h1", "kv is serving");
             for (int outage = 1; outage <= 2; outage++) {
+                browser.awaitText(".headline.good h1", "kv is serving");
                 etcd.kill(1);
                 etcd.kill(2);
-                browser.awaitText("h1", "kv is down");
+                // A page can show an outage that is still too short for an incident.
+                browser.awaitText(".headline:has(.toolbar) h1", "kv is down");
                 etcd.restart(1);
                 etcd.restart(2);
                 int resolved = outage;
@@ -53,19 +54,35 @@ class WebUiOutagesIT {
             for (int row = 0; row < incidents.size(); row++) {
                 browser.open(agent.address().resolve("/#/incidents/" + HttpProbe.encoded(incidents.get(row))));
                 browser.awaitText(".timeline", incidents.get(row));
-                Matcher headline =
-                        LENGTH.matcher(browser.texts(".headline .facts").get(0));
-                assertThat(headline.find()).isTrue();
-                assertThat(browser.texts(".timeline b"))
-                        .filteredOn(entry -> entry.startsWith("Down for"))
-                        .containsExactly("Down for " + headline.group(1));
+                String length = lengthPattern(browser.texts(".headline .facts").get(0));
+                // The history is sampled and cached, so it has the end of an outage later than the incident does.
+                browser.awaitTexts(
+                        ".timeline b",
+                        entries -> assertThat(entries)
+                                .filteredOn(entry -> entry.startsWith("Down for"))
+                                .singleElement()
+                                .asString()
+                                .matches("Down for " + length));
                 browser.back();
                 browser.awaitCount(".outages a", 2);
-                assertThat(browser.texts(".outages [data-label=Length]").get(row))
-                        .startsWithIgnoringCase(headline.group(1));
+                browser.awaitTexts(
+                        ".outages tr:nth-child(" + (row + 1) + ") [data-label=Length]",
+                        cells -> assertThat(cells)
+                                .singleElement()
+                                .asString()
+                                .containsPattern("(?i)^" + length)
+                                .doesNotContain("Ongoing"));
             }
             browser.leave();
         }
+    }
+
+    /** A pause of the agent during an incident makes its downtime a lower bound, but an outage's only if it paused during that outage. */
+    private static String lengthPattern(String facts) {
+        Matcher headline = LENGTH.matcher(facts);
+        assertThat(headline.find()).isTrue();
+        String length = headline.group(1);
+        return facts.contains("in an unknown state") ? length.replace("at least ", "(at least )?") : length;
     }
 
     @Test
@@ -106,6 +123,7 @@ class WebUiOutagesIT {
             browser.awaitText("dialog [role=alert]", "Acknowledged by first in the meantime: new disk");
             browser.click("dialog [type=submit]");
             browser.awaitText("main", "Acknowledged by second");
+            browser.awaitCount("dialog", 0);
 
             browser.click("[name=start-maintenance]");
             browser.type("#token", TOKEN);

@@ -482,9 +482,11 @@ class WebUiProxyIT {
                         absent -> assertThat(absent).isEqualTo("–"));
 
         browser.awaitText(".advice .notice.warning", "Rounds stop.");
-        assertThat(browser.texts(".advice").get(0))
-                .startsWith("✓ Yes Quorum holds.")
-                .containsOnlyOnce("Rounds stop.");
+        browser.awaitTexts(
+                ".advice",
+                answers -> assertThat(answers.get(0))
+                        .startsWith("✓ Yes Quorum holds.")
+                        .containsOnlyOnce("Rounds stop."));
         browser.checkLayout("long-names");
         assertThat(proxy.requested())
                 .contains("/api/v1/incidents?cluster=acme")

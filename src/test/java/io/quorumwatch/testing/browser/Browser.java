@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -62,7 +63,12 @@ public final class Browser implements AutoCloseable {
                 .usingDriverExecutable(Programs.require("chromedriver").toFile())
                 .withTimeout(Waiting.LIMIT)
                 .build();
-        return new Browser(new ChromeDriver(service, options));
+        ChromeDriver driver = new ChromeDriver(service, options);
+        // By default a page lists only its first 250 requests, which the web UI makes in about a minute.
+        driver.executeCdpCommand(
+                "Page.addScriptToEvaluateOnNewDocument",
+                Map.of("source", "performance.setResourceTimingBufferSize(100000)"));
+        return new Browser(driver);
     }
 
     public void open(URI address) {
@@ -96,18 +102,17 @@ public final class Browser implements AutoCloseable {
 
     /** Waits until the elements that match a CSS selector show all the given texts. */
     public void awaitText(String selector, String... parts) {
-        Eventually.passes(
-                selector + " shows the text",
-                Waiting.LIMIT,
-                () -> assertThat(String.join("\n", texts(selector))).contains(parts));
+        awaitTexts(selector, texts -> assertThat(String.join("\n", texts)).contains(parts));
     }
 
     /** Waits until exactly this many elements match. */
     public void awaitCount(String selector, int count) {
-        Eventually.passes(
-                selector + " matches " + count,
-                Waiting.LIMIT,
-                () -> assertThat(texts(selector)).hasSize(count));
+        awaitTexts(selector, texts -> assertThat(texts).hasSize(count));
+    }
+
+    /** Waits until the {@link #texts} of the matching elements pass the assertions. */
+    public void awaitTexts(String selector, Consumer<List<String>> assertions) {
+        Eventually.passes("the texts of " + selector, Waiting.LIMIT, () -> assertions.accept(texts(selector)));
     }
 
     /** The rendered text of each matching element, with plain spaces for non-breaking ones. */
@@ -131,15 +136,32 @@ public final class Browser implements AutoCloseable {
         driver.executeCdpCommand("Input.insertText", Map.of("text", text));
     }
 
-    /** Clicks the first matching element once it exists. */
+    /**
+     * Clicks the first matching element once it is visible, enabled and not covered. One script checks and clicks, because the driver's own
+     * click misses without an error if a refresh moves the element after the driver has located it.
+     */
     public void click(String selector) {
-        Eventually.passes(
-                "click " + selector,
-                Waiting.LIMIT,
-                () -> driver.findElement(By.cssSelector(selector)).click());
+        String click = """
+                const element = document.querySelector(arguments[0]);
+                if (!element) throw new Error('no element matches');
+                element.scrollIntoView({ block: 'center' });
+                const [box] = element.getClientRects();
+                if (!box || element.disabled) throw new Error('the element is hidden or disabled');
+                const topmost = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
+                if (!element.contains(topmost)) throw new Error(`the element is covered by ${topmost?.tagName}`);
+                element.focus();
+                element.click()""";
+        Eventually.passes("click " + selector, Waiting.LIMIT, () -> driver.executeScript(click, selector));
     }
 
-    /** Like {@link #click} with the keyboard, for an element that an update of the page can move away from under the pointer. */
+    /** Selects the option with this text. Typing it would select another after a pause between two keys. */
+    public void select(String selector, String text) {
+        driver.findElement(By.cssSelector(selector))
+                .findElement(By.xpath("option[. = '" + text + "']"))
+                .click();
+    }
+
+    /** Like {@link #click} with the keyboard. */
     public void press(String selector) {
         Eventually.passes("press " + selector, Waiting.LIMIT, () -> type(selector, Keys.ENTER.toString()));
     }
