@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.DoublePredicate;
 import java.util.function.UnaryOperator;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -46,6 +47,16 @@ public final class EditedRecording {
     public EditedRecording edit(Consumer<JsonObject> change) {
         scrapes.forEach(change);
         return this;
+    }
+
+    /** Makes every scrape fail at these times. */
+    EditedRecording fail(DoublePredicate when, String error) {
+        return edit(scrape -> {
+            if (when.test(secondOf(scrape))) {
+                scrape.fieldNames().retainAll(List.of("at", "took", "member"));
+                scrape.put("error", error);
+            }
+        });
     }
 
     EditedRecording configure(UnaryOperator<String> change) {

@@ -48,15 +48,11 @@ class StackReplayTest {
         Path orders = Files.createDirectory(directory.resolve("orders"));
         new EditedRecording("../stacks/etcd-stall/orders").freeze(110, 110).write(orders);
         Files.copy(STACKS.resolve("etcd-stall/orders/recording.json"), orders.resolve("recording.json"));
-        EditedRecording kv = new EditedRecording("../stacks/etcd-stall/kv").freeze(20, 110);
-        kv.configure(text -> text.replace(
+        new EditedRecording("../stacks/etcd-stall/kv")
+                .freeze(20, 110)
+                .configure(text -> text.replace(
                         "thresholds: {}", "thresholds: {member-hung: off, partition: off, quorum-lost: off}"))
-                .edit(scrape -> {
-                    if (kv.secondOf(scrape) > 90 && kv.secondOf(scrape) < 96) {
-                        scrape.fieldNames().retainAll(List.of("at", "took", "member"));
-                        scrape.put("error", "timeout");
-                    }
-                })
+                .fail(second -> second > 90 && second < 96, "timeout")
                 .write(Files.createDirectory(directory.resolve("kv")));
 
         assertThat(ofKind(replay(directory), "message"))
