@@ -2,7 +2,6 @@ package io.quorumwatch.incident;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentFact;
-import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.runbook.Behaviour;
@@ -122,26 +121,16 @@ record Fences(CaseFile file, Instant now) {
 
     /** A member that restarts as a new cluster drops the others, whether or not the agent can read the member list. */
     private Stream<IncidentFact> ofDroppedVoters(Incident previous) {
-        List<MemberCase> survivors = Situation.of(previous).stream()
+        Stream<String> byList = file.members().stream()
+                .map(MemberCase::name)
+                .filter(file.state().droppedVoters()::contains);
+        Stream<String> byReset = Situation.of(previous).stream()
                 .filter(each -> each.proven() && file.runbook().has(each.cause(), Behaviour.NEW_CLUSTER))
                 .flatMap(each -> each.subjects().stream())
-                .flatMap(name -> Stream.ofNullable(file.member(name)))
-                .toList();
-        return file.members().stream()
-                .filter(member -> file.state().droppedVoters().contains(member.name())
-                        || survivors.stream().anyMatch(survivor -> replaces(survivor, member)))
-                .map(MemberCase::name)
+                .flatMap(new FormerVoters(file.state())::droppedBy);
+        return Stream.concat(byList, byReset)
                 .map(name -> new IncidentFact(
                         IncidentFact.Kind.FENCED, List.of(name), List.of(), null, DroppedVoters.CAUSE));
-    }
-
-    /** A survivor with less than half of the other's revision may have started empty, and the other then has the data. */
-    private static boolean replaces(MemberCase survivor, MemberCase other) {
-        return survivor.answers() && !other.answers() && lastRevision(survivor) >= lastRevision(other) / 2;
-    }
-
-    private static double lastRevision(MemberCase member) {
-        return member.history().observed().signals().get(Signal.REVISION);
     }
 
     /** Fences those of the members that have stopped. One that sends an unusable response of its own has not. */
@@ -168,7 +157,9 @@ record Fences(CaseFile file, Instant now) {
             return hasRejoined(member);
         }
         DroppedVoters dropped = file.state().droppedVoters();
-        return dropped.clears(member) || (!dropped.contains(member) && hasRejoined(member));
+        return dropped.clears(member)
+                || (!dropped.contains(member)
+                        && (hasRejoined(member) || new FormerVoters(file.state()).mayBeAddedAgain(member)));
     }
 
     private boolean hasRejoined(String name) {

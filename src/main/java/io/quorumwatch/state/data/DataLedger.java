@@ -201,6 +201,12 @@ public final class DataLedger {
         return lacking.contains(member);
     }
 
+    /** The first revision that the member reported after its latest restart or gap; NaN if unknown. */
+    public double firstRevision(String member) {
+        MemberPosition position = positions.get(member);
+        return position == null ? Double.NaN : position.firstRevision();
+    }
+
     /** What to keep for the next agent; null if nothing is known. */
     public @Nullable StoredPosition toStore() {
         return proven == null ? null : proven.withLacking(List.copyOf(lacking));

@@ -2,55 +2,94 @@ package io.quorumwatch.cli.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.restart.RestartAdvice.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.function.DoublePredicate;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** etcd's {@code --force-new-cluster}, where the agent reads only metrics and so has no member list. */
+/**
+ * etcd's {@code --force-new-cluster}, where the agent reads only metrics and so has no member list. m1 and m2 stop with the revision 1000,
+ * and m0 restarts alone.
+ */
 class ForcedClusterTest {
 
+    private static final double RESTARTED = 28.5;
+    private static final double STOPPED = 45;
     private static final double END = 70;
+
+    private static final String REVISION = "(?m)^(etcd_debugging_mvcc_current_revision) .*";
+    private static final String KNOWN_PEER = "(?m)^(etcd_network_known_peers\\{Local=\"\\w+\",Remote=)\"%s\"} .*";
+    private static final String ID_OF_M0 = "35589923c3efdad4";
+    private static final String ID_OF_M2 = "3bbf80302a7b842a";
 
     @TempDir
     private Path directory;
 
+    private EditedRecording recording;
+
+    @BeforeEach
+    void loadRecording() throws IOException {
+        recording = new EditedRecording("etcd/force-new-cluster")
+                .freeze(42, END)
+                .configure(text -> text + "  probe-every: off\n");
+        replace(second -> true, REVISION, "$1 1000");
+    }
+
     @Test
     void theFormerVotersStayStoppedWhenTheSurvivorStops() throws IOException {
-        Replayed run = replayUntilAllHaveStopped(1000);
+        Replayed run = replayUntilAllHaveStopped();
 
         assertThat(run.adviceAt(END, "m0").safe()).isTrue();
-        assertThat(run.adviceAt(END, "m1").safe()).isFalse();
-        assertThat(run.adviceAt(END, "m2").safe()).isFalse();
+        assertThat(run.adviceAt(END, "m1").reason()).isEqualTo(Reason.DATA_AT_RISK);
+        assertThat(run.adviceAt(END, "m2").reason()).isEqualTo(Reason.DATA_AT_RISK);
         assertThat(run.incidentAt(END).situations().get(0).next()).contains("Do not start m1 on its old data");
     }
 
     @Test
-    void aMemberThatStartedEmptyHoldsNobodyBack() throws IOException {
-        Replayed run = replayUntilAllHaveStopped(1);
+    void aMemberThatStartedEmptyHoldsNobodyBackAfterClientsHaveWrittenToIt() throws IOException {
+        replace(second -> second > RESTARTED && second < RESTARTED + 2, REVISION, "$1 1");
 
+        assertBothMayStart(replayUntilAllHaveStopped());
+    }
+
+    @Test
+    void membersThatWereRemovedOneAtATimeAreNotHeldBack() throws IOException {
+        recording = recording.edit(scrape -> {
+            if (scrape.getString("member").equals("m1") && scrape.containsKey("body")) {
+                scrape.put("body", scrape.getString("body").replaceAll(KNOWN_PEER.formatted(ID_OF_M2), ""));
+            }
+        });
+
+        assertBothMayStart(replayUntilAllHaveStopped());
+    }
+
+    @Test
+    void aMemberMayStartOnceTheSurvivorHasAddedOne() throws IOException {
+        replace(second -> second > STOPPED, KNOWN_PEER.formatted(ID_OF_M0), "$0\n$1\"1234567890abcdef\"} 1");
+
+        Replayed run = recording.replay(directory);
+
+        assertThat(run.adviceAt(STOPPED - 5, "m1").reason()).isEqualTo(Reason.DATA_AT_RISK);
+        assertThat(run.adviceAt(END, "m1").reason()).isNotEqualTo(Reason.DATA_AT_RISK);
+    }
+
+    private static void assertBothMayStart(Replayed run) {
         assertThat(run.adviceAt(END, "m1").safe()).isTrue();
         assertThat(run.adviceAt(END, "m2").safe()).isTrue();
     }
 
-    /** All members have the revision 1000, until m0 restarts alone with the given one. It stops at second 45. */
-    private Replayed replayUntilAllHaveStopped(int revisionAfterRestart) throws IOException {
-        EditedRecording recording = new EditedRecording("etcd/force-new-cluster").freeze(42, END);
-        return recording
-                .edit(scrape -> {
-                    double second = recording.secondOf(scrape);
-                    if (second > 45) {
-                        scrape.getMap().keySet().retainAll(List.of("at", "took", "member"));
-                        scrape.put("error", "refused");
-                    } else if (scrape.containsKey("body")) {
-                        String revision = "$1 " + (second > 25 ? revisionAfterRestart : 1000);
-                        scrape.put(
-                                "body",
-                                scrape.getString("body")
-                                        .replaceAll("(?m)^(etcd_debugging_mvcc_current_revision) .*", revision));
-                    }
-                })
-                .replay(directory);
+    private Replayed replayUntilAllHaveStopped() throws IOException {
+        return recording.fail(second -> second > STOPPED, "refused").replay(directory);
+    }
+
+    private void replace(DoublePredicate when, String pattern, String replacement) {
+        recording = recording.edit(scrape -> {
+            if (when.test(recording.secondOf(scrape)) && scrape.containsKey("body")) {
+                scrape.put("body", scrape.getString("body").replaceAll(pattern, replacement));
+            }
+        });
     }
 }

@@ -1,0 +1,53 @@
+package io.quorumwatch.incident;
+
+import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.DroppedVoters;
+import io.quorumwatch.state.ObservedMember;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What the member ids in metrics show of a forced recovery, for an agent that cannot read the list that {@link DroppedVoters} needs. */
+record FormerVoters(ClusterState state) {
+
+    /** The members that the survivor has left behind by its restart as a new cluster, and that could elect a leader of their own. */
+    Stream<String> droppedBy(String survivorName) {
+        ObservedMember survivor = state.member(survivorName);
+        if (survivor == null || !survivor.up()) {
+            return Stream.empty();
+        }
+        return state.members().stream()
+                .filter(member -> !member.up() && majorityHasListOf(member) && startedWithDataOf(survivor, member))
+                .map(ObservedMember::name);
+    }
+
+    /** Whether a member has been added since this one last responded. Metrics show only the new id, which may be this one's. */
+    boolean mayBeAddedAgain(String name) {
+        ObservedMember former = state.member(name);
+        List<String> oldIds = former == null ? List.of() : former.status().knownIds();
+        return state.members().stream()
+                .filter(ObservedMember::up)
+                .map(ObservedMember::status)
+                .filter(FormerVoters::cannotBeListed)
+                .anyMatch(status -> status.knownIds().size() > 1 && !oldIds.containsAll(status.knownIds()));
+    }
+
+    /** After removals one at a time, each removed member has another list. */
+    private boolean majorityHasListOf(ObservedMember member) {
+        List<String> ids = member.status().knownIds();
+        long holders = state.members().stream()
+                .filter(each -> each.status().knownIds().equals(ids))
+                .count();
+        return ids.size() > 1 && holders > ids.size() / 2;
+    }
+
+    /** A survivor that began with less may have started empty. The start of the others is then the repair. */
+    private boolean startedWithDataOf(ObservedMember survivor, ObservedMember other) {
+        return state.ledger().firstRevision(survivor.name()) > other.signals().get(Signal.REVISION) / 2;
+    }
+
+    private static boolean cannotBeListed(MemberStatus status) {
+        return status.members() == null && status.probesUnavailable() != null;
+    }
+}
