@@ -14,7 +14,7 @@ record FormerVoters(ClusterState state) {
     /** The members that the survivor has left behind by its restart as a new cluster, and that could elect a leader of their own. */
     Stream<String> droppedBy(String survivorName) {
         ObservedMember survivor = state.member(survivorName);
-        if (survivor == null || !survivor.up()) {
+        if (survivor == null || !survivor.up() || !cannotBeListed(survivor.status())) {
             return Stream.empty();
         }
         return state.members().stream()
@@ -42,9 +42,9 @@ record FormerVoters(ClusterState state) {
         return ids.size() > 1 && holders > ids.size() / 2;
     }
 
-    /** A survivor that began with less may have started empty. The start of the others is then the repair. */
+    /** If the survivor began with less, the start of the others may be the repair. */
     private boolean startedWithDataOf(ObservedMember survivor, ObservedMember other) {
-        return state.ledger().firstRevision(survivor.name()) > other.signals().get(Signal.REVISION) / 2;
+        return state.ledger().firstRevision(survivor.name()) >= other.signals().get(Signal.REVISION);
     }
 
     private static boolean cannotBeListed(MemberStatus status) {
