@@ -142,7 +142,7 @@ public final class DataLedger {
         long shortVoters = state.membership().voters().stream()
                 .filter(shortfalls::containsKey)
                 .count();
-        if (shortfall == null || shortVoters < state.membership().majority()) {
+        if (shortfall == null || shortVoters < majority(state, leader)) {
             return Finding.INTACT;
         }
         // A new process shows 0 until its first commit is on the disk.
@@ -152,6 +152,17 @@ public final class DataLedger {
                 && (shortfall.identityChanged()
                         || !(mayAwaitFirstCommit(state, leader, now) || mayReplay(leader, shortfall, signals)));
         return proves ? Finding.LOST : Finding.UNPROVEN;
+    }
+
+    /** Without a member list, metrics can still show that an emptied leader is the only member of the only cluster that runs. */
+    private int majority(ClusterState state, ObservedMember leader) {
+        boolean onlyIds =
+                !state.membership().listed() && !leader.status().knownIds().isEmpty();
+        boolean onlyMember = leader.current(Signal.COMMITTEE_SIZE) == 1
+                && state.members().stream().allMatch(member -> member.equals(leader) || member.failingSince() != null);
+        return onlyIds && wasEmptied(leader.name()) && (onlyMember || lossProven)
+                ? 1
+                : state.membership().majority();
     }
 
     /** The commit index is not synced to disk. After a restart it is too low until the leader's first entry is on a majority of disks. */
@@ -205,6 +216,12 @@ public final class DataLedger {
     public double firstRevision(String member) {
         MemberPosition position = positions.get(member);
         return position == null ? Double.NaN : position.firstRevision();
+    }
+
+    /** Whether the member lost over half of its revision, and has had no peer since. */
+    public boolean wasEmptied(String member) {
+        MemberPosition position = positions.get(member);
+        return position != null && position.emptied();
     }
 
     /** What to keep for the next agent; null if nothing is known. */

@@ -139,8 +139,11 @@ final class LedgerUpdate {
         double revision = reading.signals().get(Signal.REVISION);
         double first =
                 before == null || before.interrupted() || reading.restarted() ? revision : before.firstRevision();
+        boolean emptied = before != null
+                && (before.emptied() || revision < before.revision() / 2)
+                && !(reading.signals().get(Signal.BONDS) > 0);
         ledger.positions.put(
-                member.name(), new MemberPosition(index, revision, first, reading.identity(), ledIn(), false));
+                member.name(), new MemberPosition(index, revision, first, emptied, reading.identity(), ledIn(), false));
         if (member.equals(leader)) {
             Shortfall own = ledger.shortfalls.get(member.name());
             if (ledger.fall == null && own != null && index < ledger.leaderIndex) {
@@ -235,7 +238,7 @@ final class LedgerUpdate {
         ledger.restartedLog = ledger.shortfalls.get(sole.name());
         ledger.positions.replaceAll((name, known) -> ledger.shortfalls.containsKey(name) && !known.interrupted()
                 ? known
-                : new MemberPosition(0, known.revision(), Double.NaN, known.identity(), null, true));
+                : new MemberPosition(0, known.revision(), Double.NaN, known.emptied(), known.identity(), null, true));
         ledger.shortfalls.clear();
         ledger.fall = null;
         ledger.leaderIndex = sole.signals().get(positions.committed());

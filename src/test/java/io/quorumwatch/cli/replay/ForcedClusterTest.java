@@ -9,6 +9,8 @@ import java.util.function.DoublePredicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * etcd's {@code --force-new-cluster}, where the agent reads only metrics and so has no member list. m1 and m2 stop with the revision 1000,
@@ -20,7 +22,9 @@ class ForcedClusterTest {
     private static final double STOPPED = 45;
     private static final double END = 70;
 
+    private static final String WITHOUT_PROBES = "  probe-every: off\n";
     private static final String REVISION = "(?m)^(etcd_debugging_mvcc_current_revision) .*";
+    private static final String INDEXES = "(?m)^(etcd_server_proposals_(?:committed|applied)_total) .*";
     private static final String KNOWN_PEER = "(?m)^(etcd_network_known_peers\\{Local=\"\\w+\",Remote=)\"%s\"} .*";
     private static final String ID_OF_M0 = "35589923c3efdad4";
     private static final String ID_OF_M2 = "3bbf80302a7b842a";
@@ -32,9 +36,8 @@ class ForcedClusterTest {
 
     @BeforeEach
     void loadRecording() throws IOException {
-        recording = new EditedRecording("etcd/force-new-cluster")
-                .freeze(42, END)
-                .configure(text -> text + "  probe-every: off\n");
+        recording =
+                new EditedRecording("etcd/force-new-cluster").freeze(42, END).configure(text -> text + WITHOUT_PROBES);
         replace(second -> true, REVISION, "$1 1000");
     }
 
@@ -48,9 +51,30 @@ class ForcedClusterTest {
         assertThat(run.incidentAt(END).situations().get(0).next()).contains("Do not start m1 on its old data");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 900})
+    void aSurvivorWithLessDataHoldsNobodyBackAfterWritesAndAGap(int revision) throws IOException {
+        replace(second -> second > RESTARTED, REVISION, "$1 " + revision);
+        replace(second -> second > RESTARTED + 2, REVISION, "$1 950");
+        recording = recording.fail(second -> second > RESTARTED + 4 && second < RESTARTED + 7, "timeout");
+
+        assertBothMayStart(replayUntilAllHaveStopped());
+    }
+
     @Test
-    void aMemberThatStartedEmptyHoldsNobodyBackAfterClientsHaveWrittenToIt() throws IOException {
-        replace(second -> second > RESTARTED && second < RESTARTED + 2, REVISION, "$1 1");
+    void aMemberThatStartsEmptyAndAloneHasLostTheHistory() throws IOException {
+        replace(second -> second > RESTARTED, REVISION, "$1 1");
+        replace(second -> second > RESTARTED, INDEXES, "$1 4");
+
+        Replayed run = replayUntilAllHaveStopped();
+
+        assertThat(run.incidentAt(STOPPED - 5).situations().get(0).cause()).isEqualTo("history-lost");
+        assertBothMayStart(run);
+    }
+
+    @Test
+    void anAgentThatMayReadTheMemberListWaitsForIt() throws IOException {
+        recording = recording.configure(text -> text.replace(WITHOUT_PROBES, ""));
 
         assertBothMayStart(replayUntilAllHaveStopped());
     }
