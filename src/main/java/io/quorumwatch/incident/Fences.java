@@ -13,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +33,7 @@ record Fences(CaseFile file, Instant now) {
         List<IncidentFact> earlier =
                 previous.facts().stream().filter(Fences::isFence).toList();
         Map<List<String>, IncidentFact> fences = new LinkedHashMap<>();
-        Stream.of(
+        List<IncidentFact> candidates = Stream.of(
                         earlier.stream(),
                         Situation.of(previous).stream().flatMap(this::carriedOut),
                         ofRivals(previous),
@@ -39,7 +41,11 @@ record Fences(CaseFile file, Instant now) {
                         earlier.stream().flatMap(this::ofRejectedSide),
                         ofDroppedVoters(previous))
                 .flatMap(each -> each)
-                .filter(fence -> fence.members().stream().noneMatch(member -> hasEnded(fence, member)))
+                .toList();
+        Set<String> fenced =
+                candidates.stream().flatMap(fence -> fence.members().stream()).collect(Collectors.toSet());
+        candidates.stream()
+                .filter(fence -> fence.members().stream().noneMatch(member -> hasEnded(fence, member, fenced)))
                 .forEach(fence -> fences.putIfAbsent(fence.members(), fence));
         return Stream.concat(facts.stream().filter(fact -> !isFence(fact)), fences.values().stream())
                 .toList();
@@ -152,14 +158,14 @@ record Fences(CaseFile file, Instant now) {
                 .filter(member -> member.looked() && !member.answers());
     }
 
-    private boolean hasEnded(IncidentFact fence, String member) {
+    private boolean hasEnded(IncidentFact fence, String member, Set<String> fenced) {
         if (!DroppedVoters.CAUSE.equals(fence.detail())) {
             return hasRejoined(member);
         }
         DroppedVoters dropped = file.state().droppedVoters();
         return dropped.clears(member)
                 || (!dropped.contains(member)
-                        && (hasRejoined(member) || new FormerVoters(file.state()).mayBeAddedAgain(member)));
+                        && (hasRejoined(member) || new FormerVoters(file.state()).mayBeAddedAgain(fenced)));
     }
 
     private boolean hasRejoined(String name) {

@@ -6,6 +6,7 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.DroppedVoters;
 import io.quorumwatch.state.ObservedMember;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** What the member ids in metrics show of a forced recovery, for an agent that cannot read the list that {@link DroppedVoters} needs. */
@@ -22,15 +23,12 @@ record FormerVoters(ClusterState state) {
                 .map(ObservedMember::name);
     }
 
-    /** Whether a member has been added since this one last responded. Metrics show only the new id, which may be this one's. */
-    boolean mayBeAddedAgain(String name) {
-        ObservedMember former = state.member(name);
-        List<String> oldIds = former == null ? List.of() : former.status().knownIds();
+    /** Whether a member other than these has peers again. Metrics show only their ids, so any of these may be among them. */
+    boolean mayBeAddedAgain(Set<String> former) {
         return state.members().stream()
-                .filter(ObservedMember::up)
+                .filter(member -> member.up() && !former.contains(member.name()))
                 .map(ObservedMember::status)
-                .filter(FormerVoters::cannotBeListed)
-                .anyMatch(status -> status.knownIds().size() > 1 && !oldIds.containsAll(status.knownIds()));
+                .anyMatch(status -> cannotBeListed(status) && status.knownIds().size() > 1);
     }
 
     /** After removals one at a time, each removed member has another list. */
@@ -44,7 +42,9 @@ record FormerVoters(ClusterState state) {
 
     /** If the survivor began with less, the start of the others may be the repair. */
     private boolean startedWithDataOf(ObservedMember survivor, ObservedMember other) {
-        return state.ledger().firstRevision(survivor.name()) >= other.signals().get(Signal.REVISION);
+        return !state.ledger().wasEmptied(survivor.name())
+                && state.ledger().firstRevision(survivor.name())
+                        >= other.signals().get(Signal.REVISION);
     }
 
     private static boolean cannotBeListed(MemberStatus status) {

@@ -100,6 +100,31 @@ class ForcedClusterTest {
         assertThat(run.adviceAt(END, "m1").reason()).isNotEqualTo(Reason.DATA_AT_RISK);
     }
 
+    @Test
+    void aMemberMayStartOnceTheSurvivorIsRestoredWithTheOldIds() throws IOException {
+        replace(second -> second > STOPPED, KNOWN_PEER.formatted(ID_OF_M2), "$1\"" + ID_OF_M2 + "\"} 1");
+
+        assertThat(recording.replay(directory).adviceAt(END, "m2").reason()).isNotEqualTo(Reason.DATA_AT_RISK);
+    }
+
+    @Test
+    void aSurvivorThatWasBehindIsStillAForcedRecovery() throws IOException {
+        recording = recording.edit(scrape -> {
+            if (!scrape.getString("member").equals("m0") && scrape.containsKey("body")) {
+                String body = scrape.getString("body");
+                scrape.put("body", body.replaceAll(REVISION, "$1 5000").replaceAll(INDEXES, "$1 5000"));
+            }
+        });
+
+        assertThat(recording
+                        .replay(directory)
+                        .incidentAt(END)
+                        .situations()
+                        .get(0)
+                        .cause())
+                .isEqualTo("cluster-reset");
+    }
+
     private static void assertBothMayStart(Replayed run) {
         assertThat(run.adviceAt(END, "m1").safe()).isTrue();
         assertThat(run.adviceAt(END, "m2").safe()).isTrue();
