@@ -170,8 +170,8 @@ causes:
           `quorumwatch recover {cluster} --lost MEMBERS` prints.
         action: [{run: pause-writes, of: none}, {run: backup, of: voters}]
         then: [{inspect: [disk, data], of: voters}, {run: restore, of: voters, loses-writes: true}, {restart: voters}]
-      - step: On {host}, check that --data-dir is the original directory and is mounted (`findmnt`).
-        action: {inspect: [disk, data]}
+      - step: Check that each member's --data-dir is the original directory and is mounted (`findmnt`).
+        action: {inspect: [disk, data], of: voters}
   apply-stalled:
     summary: A member commits entries but does not apply them, so its requests time out.
     when: [apply-stalled]
