@@ -160,7 +160,7 @@ public final class DataLedger {
                 !state.membership().listed() && !leader.status().knownIds().isEmpty();
         boolean onlyMember = leader.current(Signal.COMMITTEE_SIZE) == 1
                 && state.members().stream().allMatch(member -> member.equals(leader) || member.failingSince() != null);
-        return onlyIds && wasEmptied(leader.name()) && (onlyMember || lossProven)
+        return onlyIds && (lossProven || (onlyMember && wasEmptied(leader.name())))
                 ? 1
                 : state.membership().majority();
     }

@@ -2,9 +2,12 @@ package io.quorumwatch.cli.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.restart.RestartAdvice.Reason;
+import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.function.DoublePredicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,6 +73,19 @@ class ForcedClusterTest {
 
         assertThat(run.incidentAt(STOPPED - 5).situations().get(0).cause()).isEqualTo("history-lost");
         assertBothMayStart(run);
+    }
+
+    @Test
+    void aRestartedAgentStillReportsThatLoss() throws IOException {
+        replace(second -> second > RESTARTED, REVISION, "$1 1");
+        replace(second -> second > RESTARTED, INDEXES, "$1 4");
+        Instant start = recording.replay(directory).start();
+        Replay replay = new Replay(
+                TestClusters.load(directory.resolve("quorumwatch.yaml")), Profiles.load(), Replay.Sight.PAGES);
+        replay.restartAt(start.plusSeconds(42));
+
+        assertThat(Replayed.of(directory, replay).incidentAt(Replayed.END).conditions())
+                .anyMatch(each -> each.condition().equals("history-lost") && each.firing() && !each.recovering());
     }
 
     @Test
