@@ -122,8 +122,13 @@ public abstract class SequentialProtocol implements DeliveryProtocol {
 
     private Duration standbyDelay(Delivery delivery) {
         Duration delay = shared.gate().standbyDelay(delivery.alert.cluster());
-        boolean update = delivery.opened && !delivery.alert.resolved();
+        boolean update = isOpen(delivery) && !delivery.alert.resolved();
         return update && !delay.isZero() ? delay.plus(UPDATE_ALLOWANCE) : delay;
+    }
+
+    /** Whether the receiver has the alert open, from this agent or from another. */
+    private boolean isOpen(Delivery delivery) {
+        return delivery.opened || receipts.open(delivery.alert.content(), delivery.alert.channel()) != null;
     }
 
     private static boolean isSentByEveryAgent(Delivery delivery) {
@@ -174,8 +179,7 @@ public abstract class SequentialProtocol implements DeliveryProtocol {
     private @Nullable Notification render(Delivery delivery) {
         delivery.clearNews();
         Alert alert = delivery.alert;
-        boolean opened = delivery.opened || receipts.open(alert.content(), alert.channel()) != null;
-        Occasion occasion = !opened ? Occasion.FIRST : delivery.reminds ? Occasion.REMINDER : Occasion.UPDATE;
+        Occasion occasion = !isOpen(delivery) ? Occasion.FIRST : delivery.reminds ? Occasion.REMINDER : Occasion.UPDATE;
         Integration integration = outbox.receiver().integration();
         Incident previous =
                 occasion == Occasion.UPDATE && integration.role().isReadByPeople() ? delivery.sentContent : null;

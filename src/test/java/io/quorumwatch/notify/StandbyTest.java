@@ -3,8 +3,11 @@ package io.quorumwatch.notify;
 import static io.quorumwatch.notify.Trouble.OUTAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -48,5 +51,26 @@ class StandbyTest {
         world.advance(60);
 
         assertThat(world.webhook.news()).containsOnlyOnce("kv resolved");
+    }
+
+    @Test
+    void anUpdateThatReachesTheStandbyBeforeAnyReceiptIsSentOnce() {
+        Simulation fleet = new Simulation(3, "kv");
+        SimulatedAgent standby = fleet.agents.remove(1);
+        fleet.fire("kv", OUTAGE);
+        Incident page = fleet.open.get("kv");
+        fleet.advance(2);
+        fleet.fire("kv", CRITICAL);
+        fleet.advance(2);
+
+        var delayedReceipts = Map.copyOf(fleet.receipts);
+        fleet.receipts.clear();
+        fleet.agents.add(1, standby);
+        standby.dispatcher().update(page);
+        fleet.diagnose("kv", Trouble.cause("disk-stalled", "check the disk"), CRITICAL);
+        fleet.receipts.putAll(delayedReceipts);
+        fleet.advance(60);
+
+        assertThat(fleet.webhook.news()).containsExactly("kv page", "kv critical", "kv critical");
     }
 }
