@@ -233,10 +233,19 @@ public final class RecordView {
         Instant end = Objects.requireNonNullElse(incident.resolvedAt(), Instant.MAX);
         return outages().stream()
                 .filter(each -> each.until().isAfter(start) && each.from().isBefore(end))
+                .filter(each -> !isOfEarlierIncident(each, incident))
                 .filter(each -> !each.until().isAfter(end)
                         || Objects.requireNonNullElse(incidentOf(each), incident.id())
                                 .equals(incident.id()))
                 .toList();
+    }
+
+    /** Incidents are sampled, so the recorded end of one can precede the end of its outage. */
+    private boolean isOfEarlierIncident(Outage outage, Incident incident) {
+        Interval owner = incidents().get(incidentOf(outage));
+        return owner != null
+                && outage.until().isBefore(incident.openedAt())
+                && owner.until() < incident.openedAt().toEpochMilli();
     }
 
     /** For how long no agent could tell whether the cluster served during the incident. */

@@ -50,6 +50,23 @@ class OutageRecordTest {
     }
 
     @Test
+    void anIncidentThatResolvesRightAfterItsOutageLeavesNoneOfItToTheNext() {
+        acme.serves(10);
+        acme.fails(5);
+        acme.incident = opened(acme.now);
+        acme.fails(8);
+        acme.incident = null;
+        acme.fails(1);
+        acme.serves(5);
+
+        Incident next = outage(17, acme.now);
+
+        assertThat(acme.view().outagesOf(next))
+                .extracting(outage -> outage.uptime().down().toSeconds())
+                .containsExactly(17L);
+    }
+
+    @Test
     void anOutageIsALowerBoundIfItsStartOrAPartWasUnseen() {
         acme.fails(10);
         acme.serves(10);
@@ -64,7 +81,18 @@ class OutageRecordTest {
 
     private Incident outage(int seconds, Instant since) {
         acme.fails(5);
-        Incident incident = new Incident(
+        Incident incident = opened(since);
+        acme.incident = incident;
+        acme.fails(seconds - 5);
+        acme.serves(10);
+        acme.incident = null;
+        Incident resolved = incident.resolvedAs(Resolution.RECOVERED, acme.now);
+        acme.serves(60);
+        return resolved;
+    }
+
+    private Incident opened(Instant since) {
+        return new Incident(
                 "acme",
                 Incident.idOf("acme", acme.now),
                 IncidentState.OPENED,
@@ -82,12 +110,5 @@ class OutageRecordTest {
                 null,
                 null,
                 List.of());
-        acme.incident = incident;
-        acme.fails(seconds - 5);
-        acme.serves(10);
-        acme.incident = null;
-        Incident resolved = incident.resolvedAs(Resolution.RECOVERED, acme.now);
-        acme.serves(60);
-        return resolved;
     }
 }
